@@ -58,10 +58,20 @@ describe("work that is given no option", function () {
     expect(stderr).to.contain("Task 1 (line 4: b,heavy) ended with exit code 1");
     expect(stdout).to.match(/task 1 +exit code 1; line 4: b,heavy/);
     expect((await readdir(path("twice"))).filter((name) => name.endsWith(".out"))).to.have.members(["0.out", "2.out"]);
+    expect(stdout).to.match(/by sample +\S+twice\/\.conun-results\/samples\.csv\n/);
+    const samples = () => text("twice", ".conun-results", "samples.csv");
+    expect(await samples()).to.equal("\uFEFFsample,output,status\na,0.out,ok\nb,,exit code 1\nc,2.out,ok\n");
     expect(await text("twice", "2.out")).to.equal("6\n");
     expect(/final by +(.+)/.exec(stdout)?.[1])
       .to.be.a("string")
       .and.equal(/settles automatically by (.+); nothing more/.exec(stderr)?.[1]);
+
+    // Nothing is posted, but the results get other numbers.
+    await file("masses.csv", "name,kg\nc,3\na,1\n");
+    const reordered = await command(...map, "--window", "3600", "--early");
+    expect(reordered.stdout, reordered.stderr).to.contain("by sample");
+    expect(await samples()).to.equal("\uFEFFsample,output,status\nc,0.out,ok\na,1.out,ok\n");
+    expect(await text("twice", "0.out")).to.equal("6\n");
   });
 
   it("tasks draw independent numbers, also in a second map, and a seed repeats them", async () => {

@@ -38,6 +38,7 @@ import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
 import { announcedLayout } from "./results/layout.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
+import { sampleNames } from "./results/samples.ts";
 import { writeStored } from "./results/stored-files.ts";
 import { assuranceText, evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
@@ -89,7 +90,8 @@ export async function mapCommand(
     const remember = async (id: string): Promise<void> => {
       const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
       const names = plan === undefined && { names: inputs.files };
-      await updateRecord(id, { program: programName(program, options), inputs: source, ...names });
+      const samples = await sampleNames(inputs);
+      await updateRecord(id, { program: programName(program, options), inputs: source, samples, ...names });
       if (options.join !== undefined) await rememberTable(id, options.join, inputs.rows);
     };
     const takeOwn = (results: readonly OwnResult[]): Promise<void> =>

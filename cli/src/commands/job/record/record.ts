@@ -24,6 +24,8 @@ export interface JobRecord extends RunRecord {
   readonly imports?: readonly string[] | undefined;
   /** The input files, in task order. */
   readonly names?: readonly string[] | undefined;
+  /** The names of a table's rows, in their order. */
+  readonly samples?: readonly string[] | undefined;
   /** The folder that last received the results. */
   readonly folder?: string | undefined;
   /** Where the inputs came from (missing for a pipe), and their fingerprint. */
@@ -76,6 +78,7 @@ const schema = z
     program: z.string(),
     imports: strings,
     names: strings,
+    samples: strings,
     folder: z.string(),
     inputs: z.looseObject({ stamp: z.string() }),
     table: z.looseObject({

@@ -37,6 +37,7 @@ import { openRecorder } from "./open-recorder.ts";
 import { NAMED_TASKS } from "./origins.ts";
 import type { RecorderOptions } from "./recorder.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
+import { sampleText, writeSamples } from "./samples.ts";
 import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
@@ -107,11 +108,14 @@ export async function writeResults(
   );
   const { latest, own, elsewhere, warning } = coverageOf(out, job.id, posted, recorder);
   if (warning !== undefined && !isEarlier) context.out.note(`warning: ${warning}`);
+  const { samples } = await readRecord(latest);
+  let samplesFile: string | undefined;
   const told = new Set<string | undefined>();
   const writeLists = async ({ out: screen, verbose }: Context, folder: ResultFolder): Promise<void> => {
     if (isEarlier) return;
     const { names, tasks } = folder;
     const notes = [names && (await writeIndex(out, names, folder, await source.state({ signal }), trust))];
+    samplesFile = await writeSamples(out, samples, folder);
     const mayJoin = verbose && names === undefined && tasks > 1;
     if (elsewhere === 0)
       notes.push((await writeTable(latest, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
@@ -173,7 +177,7 @@ export async function writeResults(
   const listed = folder.failures();
   const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
   const origins = await recallOrigins(latest, unnamed, context.signal);
-  const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) }));
+  const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) ?? sampleText(samples, one.index) }));
   const computed = written - reused;
   // An earlier job does not answer for the tasks of later ones.
   const missing = latest === job.id && !revealed ? tasks - elsewhere - written : own - computed;
@@ -190,6 +194,7 @@ export async function writeResults(
     guarantee,
     ...(isTrusted && { verdicts: summary.verdicts }),
     out,
+    samplesFile,
     tasks,
     written,
     reused,
@@ -211,6 +216,7 @@ export async function writeResults(
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
+    ["by sample", samplesFile],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...logged.map(({ message }): Row => ["warning", message]),

@@ -13,6 +13,7 @@ import { type JobRecord, readRecord } from "../record/record.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
 import { Recorder, type RecorderOptions } from "./recorder.ts";
 import { checkFolder, isUnused, resultName } from "./results.ts";
+import { removeSamples } from "./samples.ts";
 
 /**
  * A folder without results gets a record. One with the results of unrelated jobs keeps theirs.
@@ -37,6 +38,7 @@ export async function openRecorder(
     let state = found;
     if (state === undefined || (latestRun(state).id !== jobId && (await isAbandoned(out, state)))) {
       state = { ...firstState(jobId, tasks, record), tables: found?.tables ?? [] };
+      await removeSamples(out);
       await saveFolderState(out, state);
     }
     if (runIndex(state, jobId) < 0) return unsaved();

@@ -5,6 +5,7 @@ import { pairs } from "../../../output/output.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { NOT_POSTED, type OwnResult, ownName } from "../plan/done-here.ts";
 import { latestRun, type Run } from "../record/folder-state.ts";
+import { readRecord } from "../record/record.ts";
 import { Assignment } from "../reuse/assignment.ts";
 import type { RerunOptions, RerunPlan } from "../reuse/rerun.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
@@ -13,6 +14,7 @@ import { writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { openRecorder } from "./open-recorder.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
+import { sampleText, writeSamples } from "./samples.ts";
 
 export interface Unposted {
   readonly plan: RerunPlan | undefined;
@@ -53,8 +55,10 @@ export async function writeUnposted(
   const indexNote = state && inputs.files && (await writeIndex(out, inputs.files, folder, undefined));
   const tableNote = options.join && (await writeTable(id, folder));
   for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
+  const { samples } = await readRecord(id);
+  const samplesFile = await writeSamples(out, samples, folder);
 
-  const failed = folder.failures();
+  const failed = folder.failures().map((one) => ({ ...one, origin: sampleText(samples, one.index) }));
   const written = folder.outcomes.count;
   const missing = tasks - written;
   const reused = folder.reused.size;
@@ -64,9 +68,10 @@ export async function writeUnposted(
   )?.id;
   const ok = failed.length + missing === 0;
   context.out.result(
-    { ok, posted: false, jobId, out, tasks, written, reused, missing, failed, windowEnd },
+    { ok, posted: false, jobId, out, samplesFile, tasks, written, reused, missing, failed, windowEnd },
     pairs([
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
+      ["by sample", samplesFile],
       ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
       ...failed.map(failureRow),
       ["final by", windowEnd === undefined ? undefined : clockText(settledBy(client, windowEnd))],
