@@ -16,6 +16,7 @@ from called import roll
 from jobs import CON, UNTAKEN, WithJobs, executor, refunded, result_event, tampered, until
 
 import conun
+from conun.command import ask
 
 
 class Executing(WithJobs):
@@ -27,6 +28,8 @@ class Executing(WithJobs):
         with executor() as pool:
             self.assertEqual(asyncio.run(both(pool)), [1, 2])
             self.assertEqual(list(pool.map(str, pool.map(abs, [-3, -4]))), ["3", "4"])
+        names = [ask("describe", one["job"])["name"] for one in (self.posted[0], self.posted[-1])]
+        self.assertEqual(names, ["abs", "str"])
 
     def test_the_decimal_context_is_that_of_the_submit(self):
         with executor() as pool:

@@ -18,6 +18,7 @@ class Searching(WithJobs):
             search = searched()
         assert_same_search(self, *search)
         self.assertEqual([one["tasks"] for one in self.posted], [6])
+        self.assertIn("--name=_fit_and_score", self.posted[0]["flags"])
 
     def test_large_and_mapped_arrays_are_sent_once_and_can_be_read(self):
         def read(array, table, at):

@@ -53,12 +53,12 @@ class CallFuture(Future[Any]):
 
 
 class Call:
-    """parts: what the task calls, one after another. edition: that of their `Capturer`."""
+    """parts: what the task calls, one after another. edition: that of their `Capturer`. name: the function's."""
 
-    def __init__(self, parts: list[Captured | CannotTravel], future: CallFuture, edition: int) -> None:
+    def __init__(self, parts: list[Captured | CannotTravel], future: CallFuture, edition: int, name: str = "") -> None:
         self.parts = [one for one in parts if isinstance(one, Captured)]
         self.error = next((one for one in parts if isinstance(one, CannotTravel)), None)
-        self.future = future
+        self.future, self.name = future, name
         # Its place among the submitted calls, which chooses its seed.
         self.number = 0
         self.thread = threading.get_ident()

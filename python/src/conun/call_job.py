@@ -17,6 +17,7 @@ from .command import Command
 from .delivery import Delivery
 from .display import Display
 from .errors import TaskFailed
+from .job_name import name_flags
 from .packer import Packer, packing
 from .run import Choices, Run
 
@@ -90,8 +91,9 @@ class CallJob:
             warnings = options.warn_of(parcel, packer.caller)
             self._appender = Appender(packer, parcel, calls, warnings)
             budget = ["--budget", con_text(granted), "--yes"] if shared.budget else []
+            name = name_flags(calls[0].name, options.flags)
             choices = Choices(
-                [*options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
+                [*name, *options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
                 ordered=False,
                 raises=False,
                 display=shared.display,

@@ -91,8 +91,8 @@ class Dispatcher:
             if self._slow_seconds > SLOW_TOTAL_SECONDS:
                 self._shared.display.note(SLOW)
 
-    def call_of(self, parts: list[Captured | CannotTravel]) -> Call:
-        return Call(parts, CallFuture(self.cancel), self._packer.capturer.edition)
+    def call_of(self, parts: list[Captured | CannotTravel], name: str) -> Call:
+        return Call(parts, CallFuture(self.cancel), self._packer.capturer.edition, name)
 
     def submit(self, calls: list[Call]) -> None:
         """A call that cannot be sent fails alone."""

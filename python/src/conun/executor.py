@@ -15,6 +15,7 @@ from .dispatcher import Dispatcher
 from .errors import Caller
 from .initializer import Initializer
 from .iterables import is_passive
+from .job_name import name_of
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request
@@ -79,7 +80,7 @@ class Executor(concurrent.futures.Executor):
     def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """The future can be cancelled until it has its result. A job is cancelled when no future waits for it."""
         check_function(fn, "executor.submit(function, argument)", self._is_native)
-        call = self._dispatcher.call_of([self._dispatcher.capture((fn, args, kwargs))])
+        call = self._dispatcher.call_of([self._dispatcher.capture((fn, args, kwargs))], name_of(fn))
         self._dispatcher.submit([call])
         return call.future
 
@@ -104,7 +105,7 @@ class Executor(concurrent.futures.Executor):
             raise ValueError("buffersize must be None or > 0")
         deadline = None if timeout is None else time.monotonic() + timeout
         inputs = zip(*iterables, strict=False)
-        capture = self._dispatcher.capture
+        capture, name = self._dispatcher.capture, name_of(fn)
         # With a buffer, the loop's body runs between two tasks, and may change what the function uses.
         if buffersize is None and all(map(is_passive, iterables)):
             chunks = enumerate(batched(inputs, chunksize))
@@ -113,7 +114,7 @@ class Executor(concurrent.futures.Executor):
             tasks = batched((capture((call_chunk, (fn, [one]), {})) for one in inputs), chunksize)
 
         def submit_next(count: int | None) -> list[Future[list[R]]]:
-            calls = [self._dispatcher.call_of(parts) for parts in itertools.islice(tasks, count)]
+            calls = [self._dispatcher.call_of(parts, name) for parts in itertools.islice(tasks, count)]
             if calls or count is None:
                 self._dispatcher.submit(calls)
             return [call.future for call in calls]

@@ -24,6 +24,7 @@ from .errors import Caller, CannotTravel, ConunError
 from .gathering import MAX_CALLS_PER_JOB
 from .initializer import Initializer
 from .iterables import is_passive
+from .job_name import name_of
 from .options import JobOptions
 from .remote.calls import call_batch, fit_and_score, require_sklearn, timed_fit_and_score
 from .sending import Reference
@@ -59,6 +60,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         )
         # The calls of a loop that is still being read.
         self._collected: list[Call] | None = None
+        self._function_name = ""
 
     def effective_n_jobs(self, n_jobs: int | None) -> int:
         """Libraries split their data into so many parts, so it is as for local processes; but 1 would run locally."""
@@ -106,6 +108,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return type(parallel).dispatch_one_batch(parallel, items)
 
     def _capture(self, call: tuple[Any, ...]) -> Captured:
+        self._function_name = name_of(call[0])
         # The first call of a loop is always compared.
         is_unchanged = self.parallel.n_dispatched_tasks > 0 and self._collected is not None
         is_unchanged &= is_passive(self.parallel._original_iterator)
@@ -115,7 +118,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return captured
 
     def submit(self, func: Any, callback: Callable[[Future[Any]], None]) -> Future[Any]:
-        call = self._dispatcher.call_of(func.items)
+        call = self._dispatcher.call_of(func.items, self._function_name)
         call.future.waits_for_checks = not self.parallel.return_generator
         call.future.add_done_callback(callback)
         if self._collected is None:

@@ -11,6 +11,7 @@ from .command import ask
 from .display import Display
 from .errors import Caller, TaskFailed
 from .generators import Seed
+from .job_name import name_flags, name_of
 from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
 from .request import Request
@@ -115,7 +116,7 @@ def map(
     """
     check_function(function, "conun.map(function, inputs)", bool(request.get("native")))
     job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
-    flags = job.map_flags
+    flags = [*name_flags(name_of(function), job.flags), *job.map_flags]
     if job.budget is not None:
         flags += ["--budget", con_text(job.budget), "--yes"]
     if return_exceptions:
