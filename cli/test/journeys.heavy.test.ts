@@ -86,6 +86,8 @@ describe("jobs on one local network", function () {
     expect(earlier, "before anything is posted").not.to.match(/you can exit|nothing more is needed/);
     expect(JSON.parse(again.stdout)).to.include({ ok: true, jobId, written: 3, out: path("counts") });
     expect(await text("counts.csv")).to.equal("\uFEFFlimit,result,status\n10,4,ok\nword,word,ok\n1000,168,ok\n");
+    const [retry] = JSON.parse((await command("job", "list", "--output", "json")).stdout).jobs;
+    expect(retry).to.include({ role: "retry", name: "primes.wasm", program: "picky.wasm" });
     expect(await readdir(path("counts"))).to.have.members([".conun-results", "0.out", "1.out", "2.out"]);
 
     expect((await command("job", "get", jobId, "--out", path("fetched"))).code).to.equal(exitCode.ok);

@@ -20,7 +20,7 @@ const widthOf = (line: string): number => line.replace(/[가-힣]/g, "  ").lengt
 describe("the list of jobs", () => {
   it("names the program, rounds amounts, and has the beginning of the id", () => {
     expect(describeJobs([JOB], { requesters: false }).split("\n")).to.deep.equal([
-      "job         program   state    posted                tasks  batches  budget   spent",
+      "job         name      state    posted                tasks  batches  budget   spent",
       "0xabababab  count.py  running  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.001235 CON",
     ]);
   });
@@ -28,8 +28,15 @@ describe("the list of jobs", () => {
   it("names a job in an environment after its command or script", () => {
     const env = "environment.yml";
     expect(programName(env, { env, command: ["/opt/bin/samtools", "flagstat", "-"] })).to.equal("samtools");
+    expect(programName(env, { env, command: ["sh", "-c", "bwa mem {}"] })).to.equal("bwa");
     expect(programName(import.meta.filename, { env })).to.equal("list.test.ts");
     expect(programName("docker.io/lab/tools:1", { command: ["sh"] })).to.equal("docker.io/lab/tools:1");
+  });
+
+  it("shows a job's name in place of its program, and repeats only a name that was cut", () => {
+    const lines = (name) => describeJobs([{ ...JOB, name }], { requesters: false }).split("\n");
+    expect(lines("tuning").slice(1).join()).to.match(/^0xabababab {2}tuning .* CON$/);
+    expect(lines("x".repeat(60))[2]).to.equal(`  ${"x".repeat(60)}`);
   });
 
   it("tells jobs apart that are closed or open alike", () => {
@@ -55,7 +62,8 @@ describe("the list of jobs", () => {
   it("fits 100 columns with long names, large jobs and everybody's requesters", () => {
     const large = { tasks: 1_000_000n, batches: 10_000n, settledBatches: 10_000n, closed: true, spent: 1n };
     const jobs = [
-      { ...JOB, ...large, program: `${"단어세기".repeat(20)}.py`, name: "겨울 ".repeat(40), funded: con("250000") },
+      { ...JOB, ...large, program: `${"단어세기".repeat(20)}.py`, funded: con("250000") },
+      { ...JOB, name: "겨울 ".repeat(40) },
       { ...JOB, program: "x".repeat(200), name: "y".repeat(200) },
     ];
     const text = describeJobs(jobs, { requesters: true });
@@ -65,7 +73,7 @@ describe("the list of jobs", () => {
 
   it("lets no name command the terminal, or begin a line", () => {
     const text = describeJobs([{ ...JOB, program: "a\nb.py", name: "\u001b[2Jgone\r\n" }], { requesters: false });
-    expect(text.split("\n")).to.have.length(3);
+    expect(text.split("\n")).to.have.length(2);
     expect(text.replaceAll("\n", "")).not.to.match(/\p{C}/u);
   });
 });

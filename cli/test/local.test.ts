@@ -212,7 +212,9 @@ describe("job commands on a local network", function () {
     expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.include({ program: "primes.wasm" });
     await rm(path("data", "jobs", `${value.jobId}.record.json`)); // as if it was posted elsewhere
     const { programId } = described.value.spec as { programId: string };
-    expect((await command("job", "list", "--limit", "1")).stdout).to.include(` ${programId.slice(0, 10)} `);
+    const [elsewhere] = (await json("job", "list", "--limit", "1")).value.jobs as unknown[];
+    expect(elsewhere).to.include({ name: "primes.wasm", program: programId.slice(0, 10) });
+    expect(described.value.name).to.equal("primes.wasm");
     expect(newest).to.match(/From the chain's events up to block \d+\. No subgraph is named\.\nOlder jobs/);
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/posted +20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ, in block \d+\n[\s\S]*closed[\s\S]*settled +1\/1/);

@@ -115,6 +115,14 @@ describe("a task stream as one job", function () {
     expect(jobs[1]).to.include({ streamJobs: 2, tasks: 3, state: "done", spent });
   });
 
+  it("is called after the different names of its jobs", async () => {
+    const first = await openStream();
+    for (const name of ["sort", "study"]) await post(UNTAKEN, { ...ofStream(), name });
+    expect((await json("job", "describe", first.id)).value.stream.name).to.equal("study, sort");
+    expect((await command("job", "list", "--limit", "1")).stdout).to.contain(" study, sort ");
+    expect((await command("status")).stdout).to.contain(" study, sort ");
+  });
+
   it("has the logs of all its jobs, and follows new ones", async () => {
     const first = await openStream();
     await log(first, "one");

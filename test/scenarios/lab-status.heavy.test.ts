@@ -29,8 +29,15 @@ describe("the status of a lab", function () {
     const waiting = bob.start(`${map} --private --out results -- cat`);
     await says(waiting, "0/1 results in, waiting: pc1: busy with jobs of ada; pc2: paused");
     expect(await shown(lab.server, "status")).to.match(
-      new RegExp(`pc1 +busy +1/1 +2/16 GiB +- +1 of ${id} \\(ada\\)\npc2 +paused +0/1 .*\nada +${id} .*\nbob `, "s"),
+      new RegExp(
+        `pc1 +busy +1/1 +2/16 GiB +- +1 of ${id} \\(ada\\)\npc2 +paused +0/1 .*\nada +${id} +sleep .*\nbob +0x\\w+ +- `,
+        "s",
+      ),
     );
+    expect(await shown(bob, "job list --all")).to.match(new RegExp(`^${id} +sleep `, "m"));
+    expect(await shown(bob, `job describe ${id}`)).to.match(/^name +sleep$/m);
+    const inHand = async () => (await lab.computer("pc1").run("conun-worker status")).out.includes(`${id} (sleep)`);
+    await until("the worker's status names the job", inHand);
 
     await lab.computer("pc2").run("conun-worker resume");
     await says(waiting, "1/1 results in, waiting: pc1: busy with jobs of ada; pc2: excluded");
@@ -39,6 +46,8 @@ describe("the status of a lab", function () {
     expect(await waiting.ended, waiting.log).to.equal(0);
     expect(waiting.log).to.not.contain("No machine takes");
     expect(await shown(ada, "job list --all")).to.match(/ by bob\n {2}0x\w{8} +check /);
+    const { jobs } = JSON.parse(await shown(ada, "job list --all --output json"));
+    expect(jobs.flatMap(({ name }) => name ?? [])).to.eql(["sleep"]);
     expect(await shown(bob, `job describe ${id}`)).to.match(/requester +ada .*\n0 +stopped .* pc1 released/s);
 
     await lab.server.run("conun network drain pc1");

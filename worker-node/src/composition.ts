@@ -413,7 +413,7 @@ export function compose({
   const nodePay = publicFleet && openNodePay(shared, publicFleet);
   const reporter = new Reporter({
     nodePay,
-    ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics },
+    ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics, preparer },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const ownReport = new OwnReport({

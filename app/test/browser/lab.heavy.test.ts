@@ -32,7 +32,8 @@ describeWithEngines("the web app of a lab", () => {
   }
   const map = (name, options, script) => [
     ...`conun job map --image ${image} --yes ${options}`.split(" "),
-    ...["--name", name, "--", "sh", "-c", script],
+    ...(name === undefined ? [] : ["--name", name]),
+    ...["--", "sh", "-c", script],
   ];
   const row = (table, hasText, on = page) =>
     on.getByRole("table", { name: table }).getByRole("row").filter({ hasText });
@@ -105,13 +106,13 @@ describeWithEngines("the web app of a lab", () => {
   it("lists a task's input files and its large output, and names the command that saves it", async () => {
     writeFileSync(join(ada.folder, "tasks"), JSON.stringify({ args: [], files: { "<u>a.fq": "reads/one" } }));
     const script = "head -c 11000000 /dev/zero > '/out/<u>a.bam'";
-    await ada.run(map("sort", "--jsonl tasks --check 0 --out sorted", script));
+    await ada.run(map(undefined, "--jsonl tasks --check 0 --out sorted", script));
     let largest = 0;
     page.on("response", async (response) => {
       if (response.url().includes("/ipfs/"))
         largest = Math.max(largest, (await response.body().catch(() => "")).length);
     });
-    await job(/sort.*1 of 1 done/)
+    await job(/head.*1 of 1 done/)
       .getByRole("link")
       .click();
     const saving = page.waitForEvent("download");
@@ -124,6 +125,10 @@ describeWithEngines("the web app of a lab", () => {
     expect(await dialog.textContent()).not.to.match(/stopped|conun\/files|Download/);
     expect(largest).to.be.within(1, 100_000);
     await page.keyboard.press("Escape");
+    await page.getByRole("heading", { name: "head", exact: true }).waitFor();
+    await page.goto(page.url().replace(/#.*/, "#/jobs?name=head"));
+    await page.getByRole("link", { name: "head", exact: true }).waitFor();
+    expect(await page.getByRole("link", { name: "align reads" }).count()).to.equal(0);
     await page.getByRole("link", { name: "Status" }).click();
   });
 

@@ -1,6 +1,7 @@
 // Like pools.ts: the job request and the posting path that all front ends share.
 import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts";
 
+export { sameName } from "../requester/children/same.ts";
 export { toTask } from "../requester/plan/inputs.ts";
 export {
   Posting,
@@ -22,6 +23,7 @@ export {
 } from "../requester/request/fields.ts";
 export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
+export { commandName, defaultJobName } from "../requester/submit/job-name.ts";
 export { checksFor, confidenceOf, requireConfidence } from "../requester/verify/confidence.ts";
 
 /** Loaded on demand, because it needs the planner. */

@@ -147,6 +147,7 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" |
   readonly extraFunds?: ((wished: bigint) => Promise<bigint>) | undefined;
   /** Idempotency: the same key of the same account never posts twice; the job that exists is returned. */
   readonly key?: string | undefined;
+  /** Shown in lists of jobs, to every reader unless the job is private. Default: the name of the script or command; none if private. */
   readonly name?: string | undefined;
   readonly description?: string | undefined;
   /** What the outputs are, for people and programs that show them; `application/octet-stream`. */

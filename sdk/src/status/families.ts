@@ -23,7 +23,11 @@ const MAX_DEPTH = 8;
 const UNSEEN_CHECKS = 64;
 /** Later jobs with the same program whose manifests are read, because they may be retries with a key. */
 const MAX_DESCRIBED = 32;
+const MAX_NAME = 80;
+const NAMED_OF_STREAM = 16;
 const LATER_SEGMENTS = /^Continues the long run (0x[0-9a-f]{64})\./;
+
+type NamedJob = Pick<TreeJob, "jobId" | "spec" | "hint">;
 
 export interface Kinship {
   readonly role: JobRole | undefined;
@@ -62,8 +66,15 @@ export class Families {
     return this.tree.descendantsOf(job, TASK_ROLES).map((link) => link.job);
   }
 
-  async nameOf(job: TreeJob): Promise<string | undefined> {
-    return shortLine((await this.#manifestOf(job))?.name ?? "", 80) || undefined;
+  async nameOf(job: NamedJob): Promise<string | undefined> {
+    return shortLine((await this.#manifestOf(job))?.name ?? "", MAX_NAME) || undefined;
+  }
+
+  /** The different names of a task stream's jobs, such as a workflow's rules. Of many jobs, a spread of them is read. */
+  async nameOfStream(jobs: readonly NamedJob[]): Promise<string | undefined> {
+    const step = Math.ceil(jobs.length / NAMED_OF_STREAM);
+    const names = await Promise.all(jobs.filter((_, at) => at % step === 0).map((job) => this.nameOf(job)));
+    return shortLine([...new Set(names.filter((name) => name !== undefined))].join(", "), MAX_NAME) || undefined;
   }
 
   async kinshipOf(job: TreeJob, signal: AbortSignal | undefined): Promise<Kinship> {
@@ -125,7 +136,7 @@ export class Families {
   }
 
   /** Undefined if it has expired, or is stored elsewhere. */
-  async #manifestOf(job: TreeJob): Promise<JobManifest | undefined> {
+  async #manifestOf(job: NamedJob): Promise<JobManifest | undefined> {
     const kept = this.#manifests.get(job.jobId);
     if (kept !== undefined && (kept.manifest !== undefined || performance.now() < kept.at + MANIFEST_MS.retry))
       return kept.manifest;
@@ -134,7 +145,7 @@ export class Families {
     return manifest;
   }
 
-  async #fetchManifest({ hint, spec }: TreeJob): Promise<JobManifest | undefined> {
+  async #fetchManifest({ hint, spec }: NamedJob): Promise<JobManifest | undefined> {
     const [url, ...providers] = this.#storage;
     if (url === undefined) return undefined;
     const options = { providers, signal: AbortSignal.timeout(MANIFEST_MS.timeout) };

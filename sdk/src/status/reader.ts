@@ -208,7 +208,8 @@ export class StatusReader {
     const children = described.filter(({ role }) => role !== undefined).map((child) => ({ ...child, user: job.user }));
     if (streamKeyOf(state.spec) === undefined) return { ...job, children };
     const ofStream = [job, ...described.filter(({ role }) => role === undefined)];
-    return { ...job, ...(await this.#streams.totalsOf(state, ofStream, snapshot, signal)), children };
+    const name = await this.#families.nameOfStream([state, ...others.filter(({ spec }) => streamKeyOf(spec))]);
+    return { ...job, name, ...(await this.#streams.totalsOf(state, ofStream, snapshot, signal)), children };
   }
 
   async #describe(state: JobState, snapshot: Snapshot, signal: AbortSignal | undefined): Promise<QueuedJob> {

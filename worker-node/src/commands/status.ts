@@ -1,5 +1,6 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
+import { someNames } from "@conun/sdk/internal/status";
 import { exposureText } from "../cli/exposure.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { publicRows } from "../fleet/public/pay/report.ts";
@@ -94,6 +95,12 @@ function containersText(status: ContainerStatus): string {
   return problems.length > 0 ? `${offer}. ${problems.join(" ")}` : offer;
 }
 
+function jobsText({ jobsInHand = [] }: WorkerStatus): string | undefined {
+  return (
+    someNames(jobsInHand.map(({ jobId, name }) => `${jobId.slice(0, 10)}${name ? ` (${name})` : ""}`)) || undefined
+  );
+}
+
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {
   const head: [string, string][] = [
     ["operator", operator ?? "none"],
@@ -125,6 +132,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
     ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
     ["tasks", running ? run && runText(run) : undefined],
+    ["jobs", running ? jobsText(status) : undefined],
     ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
     ["containers", running ? status.containers && containersText(status.containers) : undefined],
     ["price", running && status.works ? status.profit && takesText(status.profit) : undefined],

@@ -51,7 +51,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   matchTimeout: ["time after which workers can no longer claim batches (default: one day; a week in a lab)", "seconds"],
   executeTimeout: ["time allowed from a claim to its result (default: based on measurement)", "seconds"],
   key: ["idempotency key: the same key never posts twice", "text"],
-  name: ["name of the job", "text"],
+  name: ["name of the job (default: that of the script or command, unless the job is private)", "text"],
   onNoQuorum: ["what to do with a batch that does not reach a quorum", "what"],
   project: ["research project that the job belongs to; with --budget 0 the job pays no fees", "id"],
   keeper: ["use no storage attester: pay for results without a storage receipt for their outputs"],

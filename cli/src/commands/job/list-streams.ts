@@ -3,6 +3,7 @@ import type { Conun, Job, JobsQuestion, PastJob, PastJobs, PostedJob, Provenance
 import { batchCount } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { type JobTree, type Names, type QueuedJob, STREAM_ROLES } from "@conun/sdk/internal/status";
+import type { JobNames } from "./job-names.ts";
 import type { Standing } from "./track/standing.ts";
 import { countTasks, isInStream, readStream, type StreamState, stateOfStream } from "./track/task-stream.ts";
 
@@ -45,17 +46,19 @@ export async function streamColumns(
   conun: Conun,
   job: Job,
   tree: JobTree<PostedJob>,
-  names: Names,
+  { names, titles }: { readonly names: Names; readonly titles: JobNames },
   signal: AbortSignal,
 ): Promise<Partial<PastJob> & { readonly state: Standing; readonly streamJobs: number }> {
   const stream = await readStream(conun, job, signal, tree);
   const { jobs, spent } = stream;
-  const [tasks, state] = await Promise.all([
+  const [tasks, state, name] = await Promise.all([
     countTasks(job.client, stream, names, signal),
     stateOfStream(job, stream, names, signal),
+    titles.nameOfStream(jobs),
   ]);
   const statuses = jobs.flatMap(({ batches }) => [...batches.values()].map(({ status }) => status));
   return {
+    ...(name !== undefined && { name }),
     streamJobs: jobs.length,
     state: standingOfStream(tasks, state, !statuses.includes("revealed")),
     tasks: BigInt(tasks.total),

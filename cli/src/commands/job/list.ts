@@ -7,6 +7,7 @@ import type { Context } from "../../globals.ts";
 import { type Columns, count, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
+import { jobNames, postingOf } from "./job-names.ts";
 import { streamColumns, withStreamsFolded } from "./list-streams.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
@@ -80,6 +81,7 @@ async function listed(
   });
   const relations = await relationsOf(context, conun.client, postings, requester).catch(unknown);
   const names = await readNames(conun.client, signal);
+  const titles = await jobNames(context, conun.client);
   return Promise.all(
     jobs.map(async (job, index) => {
       const name = (await readRecord(job.id).catch(unknown))?.program;
@@ -88,7 +90,7 @@ async function listed(
       const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec, names) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
       const standing = async (): Promise<Partial<ListedJob>> => {
-        if (tree && posted && isInStream(posted)) return streamColumns(conun, posted, tree, names, signal);
+        if (tree && posted && isInStream(posted)) return streamColumns(conun, posted, tree, { names, titles }, signal);
         const run = name === undefined || job.batches === job.tasks ? await posted?.longRun({ signal }) : undefined;
         if (run === undefined) return { state: await standingOf(conun.client, job, page.time, signal) };
         const [state, returned] = await Promise.all([run.state({ signal }), run.returned({ signal })]);
@@ -96,7 +98,8 @@ async function listed(
         return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
       };
       const known = { ...job, ...relations?.get(job.id), user: names.user(job.requester), program, guarantee };
-      const row: ListedJob = { ...known, state: undefined, ...(await standing().catch(unknown)) };
+      const title = job.name ?? (posted && (await titles.nameOf(postingOf(posted))));
+      const row: ListedJob = { ...known, name: title, state: undefined, ...(await standing().catch(unknown)) };
       const isStopped = row.state === "waiting" && posted !== undefined && names.isStopped(posted);
       return isStopped ? { ...row, state: "cancelled" } : row;
     }),
@@ -107,7 +110,7 @@ async function listed(
 const WIDTH = 100;
 const GAP = "  ";
 
-/** The columns of `conun job list` after job and program, which takes what they leave. */
+/** The columns of `conun job list` after job and name, which takes what they leave. */
 const COLUMNS: Columns<ListedJob> = {
   // The chain does not tell a cancellation from a run that closed its job.
   state: ({ state }) => (state === "cancelled" ? "closed" : (state ?? "unknown")),
@@ -140,13 +143,16 @@ export function describeJobs(all: readonly ListedJob[], { requesters }: { readon
       .split("\n")
       .map((line) => line.length),
   );
-  const program = (one: ListedJob): string => fitted(one.role ?? one.program ?? "unknown", WIDTH - taken - GAP.length);
-  const [titles, ...rows] = table(jobs, { job, program, ...COLUMNS }).split("\n");
+  const room = WIDTH - taken - GAP.length;
+  const shown = (one: ListedJob): string => fitted(one.role ?? one.name ?? one.program ?? "unknown", room);
+  const [titles, ...rows] = table(jobs, { job, name: shown, ...COLUMNS }).split("\n");
   const notesOf = ({ name, requester, user = requester, guarantee, parent, streamJobs }: ListedJob): string[] => [
     ...(streamJobs === undefined ? [] : [`${GAP}a task stream of ${count(streamJobs, "job")}`]),
     ...(parent === undefined ? [] : [`${GAP}belongs to ${shortId(parent)}`]),
     ...(guarantee === undefined ? [] : [`${GAP}${guarantee.summary}`]),
-    ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
+    ...(name === undefined || fitted(name, room) === fitted(name, WIDTH)
+      ? []
+      : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
     ...(requesters ? [`${GAP}by ${user}`] : []),
   ];
   const lines = jobs.flatMap((one, index) => [rows[index], ...(isNested(one) ? [] : notesOf(one))]);

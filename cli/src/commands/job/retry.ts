@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
-import { confidenceOf, featuresOf } from "@conun/sdk/internal/request";
+import { confidenceOf, featuresOf, sameName } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
@@ -76,7 +76,8 @@ export async function retryCommand(
       (load && (await fitToTasks(context, conun, await load(conun), inputs.read, options)).program) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const chosen = { ...posting, confidence: options.confidence ?? confidenceOf(await job.manifest({ signal })) };
-    const order = { program, inputs, options: chosen, out: undefined, retryOf: await job.state({ signal }) };
+    const name = (await sameName(job, signal)) || undefined;
+    const order = { program, inputs, name, options: chosen, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);

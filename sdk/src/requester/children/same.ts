@@ -34,6 +34,11 @@ export async function* sameInputs(
   for await (const { region } of sameTasks(...asked)) yield parseInputRegion(region);
 }
 
+/** The name that a job passes on. A child is worth posting without it. */
+export async function sameName(job: Pick<JobView, "manifest">, signal: AbortSignal | undefined): Promise<string> {
+  return (await job.manifest({ signal }).catch(() => undefined))?.name ?? "";
+}
+
 /** Options with the room, pool, privacy and judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */
 export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
   const { limits = {}, price = {}, resolver, replicas = spec.replicas } = options;

@@ -37,7 +37,7 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
 }
 
 /** What a program is called that came without a name. */
-const UNNAMED = "program";
+export const UNNAMED = "program";
 
 /**
  * Reads a program and pins it. One that was loaded already is given back.

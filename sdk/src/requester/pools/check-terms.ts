@@ -3,9 +3,10 @@ import { max, min, sum } from "../../protocol/amounts.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { shortLine } from "../../status/text.ts";
 import type { Connection } from "../children/connection.ts";
 import { leftOf } from "../children/funds.ts";
-import { sameSettings } from "../children/same.ts";
+import { sameName, sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { fundsOf } from "../plan/chain-view.ts";
@@ -62,6 +63,8 @@ export class CheckTerms {
     const [conun, { job }, signal] = [this.#conun, this.#pool, this.#signal];
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
+    const isBackup = record.purpose === "backup";
+    const parentName = shortLine(await sameName(job, signal), 80);
     const plan: Planner = async (settings) => {
       const options = sameSettings(job.spec, {
         ...settings,
@@ -69,11 +72,11 @@ export class CheckTerms {
         maxFeePerGas: this.#maxFeePerGas,
         signal,
         exclude,
+        name: parentName && `${isBackup ? "Backup" : "Check"} of ${parentName}`,
         description: encodeRecord(record),
       });
       return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
     };
-    const isBackup = record.purpose === "backup";
     if (!isBackup && !isBeside) return this.#planCheck(record, state, plan, prepaid);
     const choices = isBackup
       ? [backupSettings(job, await job.traits({ signal }), record.tasks.length)]

@@ -4,7 +4,7 @@ import type { Connection } from "../children/connection.ts";
 import { repostKey } from "../children/keys.ts";
 import { programOf } from "../children/post.ts";
 import { thatEnd } from "../children/repost/measure.ts";
-import { sameSettings } from "../children/same.ts";
+import { sameName, sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import { stepCeiling } from "../plan/plan.ts";
@@ -43,6 +43,7 @@ export async function prepareRepost(
   const ending = await thatEnd(conun, job, { program, tasks: indices.toSorted((a, b) => a - b) }, options);
   if (ending === undefined) return { kind: "endless" };
   const { tasks, inputs, estimate } = ending;
-  const prepared = await conun.prepare(program, inputs, { ...options, measured: estimate.measured, key });
+  const name = given.name ?? (await sameName(job, signal));
+  const prepared = await conun.prepare(program, inputs, { ...options, name, measured: estimate.measured, key });
   return { kind: "prepared", tasks, job: prepared };
 }

@@ -42,6 +42,7 @@ import type { CheckOptions } from "../verify/options.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import type { InputsWithFiles } from "./input-files.ts";
 import { collectFiles } from "./input-files.ts";
+import { defaultJobName } from "./job-name.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { beginEncryption, checkpointOf } from "./privacy.ts";
 import { requireRoom } from "./room.ts";
@@ -192,7 +193,7 @@ async function storeAndPlan(
   const data = { spec: whole, measured, index: published.index, objects: [stored, ...blobs], files: files() };
   const least = await requireRoom(storage, data, signal);
   const planned = { ...whole, budget: max(least, isLong ? min(whole.budget, cost.tiedUp) : firstBudget) };
-  const { name = "", mediaType = BINARY } = options;
+  const { name = defaultJobName(given, options), mediaType = BINARY } = options;
   const description = describedWith(options.description ?? "", options.confidence);
   // The manifest comes last, because an envelope is bound to the rest of the specification.
   const envelope = await encryption?.envelope(planned, { name, description, mediaType });

@@ -1,5 +1,6 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
+import { shortLine } from "@conun/sdk/internal/status";
 import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
 import type { NodePay } from "../../fleet/public/pay/node-pay.ts";
@@ -15,6 +16,7 @@ import type { Service, Shared } from "../service.ts";
 import type { UpgradeWatch } from "../upgrade-watch.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
+import type { Preparer } from "../work/preparer.ts";
 import type { WindDown } from "../work/wind-down.ts";
 import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
@@ -53,6 +55,7 @@ export class Reporter
       readonly doubtCheck: Pick<DoubtCheck, "wrong">;
       readonly duties: Duties;
       readonly metrics: Pick<Metrics, "text">;
+      readonly preparer: Pick<Preparer, "known">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
       readonly stopCost: Pick<StopCost, "wei">;
@@ -84,6 +87,15 @@ export class Reporter
   profit(): ProfitStatus {
     const { costs, drafts, duties, refusals } = this.parts;
     return profitOf(costs.basis, drafts.size === 0 ? refusals.nearest : undefined, duties.putOff);
+  }
+
+  #jobsInHand(): WorkerStatus["jobsInHand"] {
+    const { drafts, preparer } = this.parts;
+    const jobs = new Map(drafts.all.map(({ job }) => [job.id, job]));
+    return [...jobs].map(([jobId, job]) => ({
+      jobId,
+      name: shortLine(preparer.known(job)?.material.manifest.name ?? "", 80) || undefined,
+    }));
   }
 
   status(): WorkerStatus {
@@ -140,6 +152,7 @@ export class Reporter
       containers: this.parts.containers.status,
       jobs: [...market.jobs].length,
       drafts: stages,
+      jobsInHand: this.#jobsInHand(),
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
       stopCost: this.parts.stopCost.wei?.toString(),
       leased: drafts.all.filter(({ held, lease }) => lease !== undefined && held === undefined).length || undefined,

@@ -1,13 +1,14 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { referenceOf } from "@conun/sdk/internal/node";
+import { commandName } from "@conun/sdk/internal/request";
 import { recipes } from "@conun/sdk/node";
 import type { ContainerOptions } from "../containers/options.ts";
 
 /** What a program is called in lists of jobs. @param given As it was typed. */
 export function programName(given: string, { env, command = [] }: Pick<ContainerOptions, "env" | "command">): string {
-  const [executable] = command;
-  if (env !== undefined && executable !== undefined) return basename(executable);
+  const executable = env === undefined ? undefined : commandName(command);
+  if (executable !== undefined) return executable;
   if (existsSync(given)) return basename(resolve(given));
   if (recipes().some(({ name }) => name === given) || referenceOf(given) !== undefined) return given;
   const url = /^https?:\/\//.test(given) ? URL.parse(given) : null;

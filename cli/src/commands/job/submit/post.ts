@@ -1,9 +1,10 @@
 /** What `job run`, `map` and `retry` ask and show while the SDK posts their job. */
 import { resolve } from "node:path";
 import type { EstimateOptions, Job, LoadedProgram } from "@conun/sdk";
-import { Posting, type PostingHooks, type Resumed } from "@conun/sdk/internal/request";
+import { defaultJobName, Posting, type PostingHooks, type Resumed } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
+import type { ContainerOptions } from "../containers/options.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import { agreeOnBudget, type Known } from "../plan/budget.ts";
@@ -24,7 +25,9 @@ export interface JobOrder
     Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "origin" | "notes" | "close">;
-  readonly options: JobOptions & { readonly wait?: boolean | undefined };
+  readonly options: JobOptions & Pick<ContainerOptions, "command"> & { readonly wait?: boolean | undefined };
+  /** Takes the place of the default name. */
+  readonly name?: string | undefined;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
   readonly out: string | undefined;
   /** File that takes inputs and results as one table. */
@@ -74,6 +77,8 @@ export async function postJob(
   if (agreed.measured === undefined) shown.measuring();
   const storing: EstimateOptions = {
     ...agreed,
+    // Not among the options by which an interrupted command is found, because released commands had no default.
+    name: options.name ?? order.name ?? defaultJobName(program, chosen, options.command),
     retryOf: order.retryOf,
     checkpoint: await openCheckpoint(inputs, program.name, options.seed),
     onStored: (progress) => bar.storing(progress, inputs.count),

@@ -1,5 +1,6 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type BatchState, failure, type Guarantee, type Job, type JobState, NOBODY } from "@conun/sdk";
+import { sameName } from "@conun/sdk/internal/request";
 import {
   chainTime,
   type Lease,
@@ -18,6 +19,7 @@ import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Columns, count, pairs, table, timeText } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
+import { type JobNames, jobNames } from "../job-names.ts";
 import { judgeOf } from "../plan/confirm.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { disputesText, openDisputes } from "./disputes.ts";
@@ -45,12 +47,15 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const leases = liveLeases(names.withStop(state), await leasesOf(job.client, state, context.signal), now);
   const claims = batchesOf(state).flatMap(({ assignments }) => assignments);
   const operators = [...claims, ...leases].map(({ operator }) => operator);
-  const stream = isInStream(job) ? await describeStream(context, conun, job, names) : undefined;
+  const titles = await jobNames(context, conun.client);
+  const name = await titles.nameOf(state);
+  const stream = isInStream(job) ? await describeStream(context, conun, job, names, titles) : undefined;
   const runJobs = segments?.jobs.map(({ id }) => id);
   const disputes = await openDisputes(job.client, state, runJobs, context.signal);
   const value = {
     ok: true,
     ...summary,
+    name,
     ...family,
     user: names.user(state.spec.requester),
     machines: Object.fromEntries([...new Set(operators)].map((operator) => [operator, names.label(operator)])),
@@ -63,7 +68,8 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     ...(stream && { stream: stream.value }),
   };
   const text =
-    describeState(state, { postedTime, windowEnd, guarantee, family, leases, names, now }) + disputesText(disputes);
+    describeState(state, { name, postedTime, windowEnd, guarantee, family, leases, names, now }) +
+    disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
   context.out.result(
@@ -72,10 +78,11 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   );
 }
 
-async function describeStream({ signal }: Context, conun: Conun, job: Job, names: Names) {
+async function describeStream({ signal }: Context, conun: Conun, job: Job, names: Names, titles: JobNames) {
   const stream = await readStream(conun, job, signal);
   const tasks = await countTasks(job.client, stream, names, signal);
-  const name = (await job.manifest({ signal }).catch(() => undefined))?.name || undefined;
+  // The requester can also read the name of a private stream.
+  const name = (await titles.nameOfStream(stream.jobs)) ?? ((await sameName(job, signal)) || undefined);
   const state = await stateOfStream(job, stream, names, signal);
   const jobs = stream.jobs.map(({ jobId }) => jobId);
   const text = pairs([
@@ -107,6 +114,7 @@ function batchesOf(state: JobState): BatchState[] {
 }
 
 interface Circumstances {
+  readonly name: string | undefined;
   readonly postedTime: number;
   readonly windowEnd: number | undefined;
   readonly guarantee: Guarantee | undefined;
@@ -118,7 +126,7 @@ interface Circumstances {
 
 function describeState(
   state: JobState,
-  { postedTime, windowEnd, guarantee, family, leases, names, now }: Circumstances,
+  { name, postedTime, windowEnd, guarantee, family, leases, names, now }: Circumstances,
 ): string {
   const { spec } = state;
   const actual = names.withStop(state);
@@ -131,6 +139,7 @@ function describeState(
   return [
     pairs([
       ["job", state.jobId],
+      ["name", name],
       [`${family.role} of`, family.parent],
       ["requester", user === spec.requester ? user : `${user} (${spec.requester})`],
       ["program", spec.programId],

@@ -4,7 +4,7 @@ import { TIME_LIMIT, tasksAtLimit } from "../../plan/unmeasured.ts";
 import type { JobView } from "../../types/job-view.ts";
 import { confidenceOf } from "../../verify/confidence.ts";
 import type { Connection } from "../connection.ts";
-import { sameSettings } from "../same.ts";
+import { sameName, sameSettings } from "../same.ts";
 import { type CutTasks, thatEnd } from "./measure.ts";
 
 /** What is to be posted again. */
@@ -30,7 +30,8 @@ export async function planRepost(
   given: MapOptions,
 ): Promise<RepostPlan | undefined> {
   const confidence = given.confidence ?? confidenceOf(await job.manifest({ signal: given.signal }));
-  const options = sameSettings(job.spec, { ...given, confidence });
+  const name = given.name ?? (await sameName(job, given.signal));
+  const options = sameSettings(job.spec, { ...given, confidence, name });
   const { onRepost } = options;
   if (order.program.traits.stepsPerSecond !== undefined) return planMoreTime(conun, job, order, options);
   onRepost?.({ kind: "measuring", tasks: order.tasks });
