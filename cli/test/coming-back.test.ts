@@ -219,7 +219,7 @@ describe("leaving a job and coming back to it", function () {
     expect(familiesOf(stranger)).to.eql([[jobs[2].id], [jobs[3].id]]);
     const [first, second] = jobs.map((one) => one.id.slice(0, 10));
     expect((await command("job", "list", "--all")).stdout).to.match(
-      new RegExp(`^${id} .*\n.*\n  by .*\n  ${first} +retry .*\n  ${second} +retry `, "m"),
+      new RegExp(`^${id} +primes.*\n(  .*\n)+  by .*\n  ${first} +retry .*\n  ${second} +retry `, "m"),
     );
     expect((await command("job", "describe", id)).stdout).to.match(
       new RegExp(`1 stopped without a result\n.*\nretry +${first}, 1 task\nretry +${second}, 1 task\n$`),

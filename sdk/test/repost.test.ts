@@ -105,6 +105,7 @@ describe("a task that ran out of steps", function () {
     const limits = { memoryBytes: 2 ** 24, outputBytes: 4_096 };
     const first = await conun.map(mixer, inputs, {
       limits,
+      name: "mixing",
       confidence: 0.9,
       budget: con("1"),
       timeouts: { verify: 600 },
@@ -115,7 +116,8 @@ describe("a task that ran out of steps", function () {
     const onRepost = (repost: Repost) => repost.kind === "posted" && again.resolve(conun.attach(repost.jobId));
     await Promise.all([firstOf(await conun.withReposts(first, { onRepost })), again.promise.then(work)]);
     expect((await again.promise).spec.limits).to.include({ pages: 256n, outputBytes: 4_096n });
-    expect((await (await again.promise).manifest()).description).to.equal("Spot checks: confidence 0.9");
+    const labels = { name: "mixing", description: "Spot checks: confidence 0.9" };
+    expect(await (await again.promise).manifest()).to.include(labels);
   });
 
   it("stays as it is where the requester has named the limit", async () => {
