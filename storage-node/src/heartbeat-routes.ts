@@ -1,6 +1,8 @@
 import {
   ANNOUNCEMENT_LIMITS,
   type HeartbeatReport,
+  LOAD_HISTORY_SECONDS,
+  loadIn,
   MAX_ASKED_OPERATORS,
   MAX_REPORT_BYTES,
   signerOfAnnouncements,
@@ -49,9 +51,7 @@ function requireFresh({ env }: Call, nonce: string): void {
   throw storageError("STORAGE_DENIED", "The heartbeat's nonce is unknown or has expired.", undefined, SIGNING_HINT);
 }
 
-/** `GET /v0/heartbeats?operators=A,B[&reports]`: the nonce to sign, and when these operators were last heard. */
-export function describeHeartbeats(c: Call): Response {
-  const { heartbeats } = c.env;
+function askedOperators(c: Call): string[] {
   const list = c.req.query("operators") ?? "";
   const operators = list === "" ? [] : list.toLowerCase().split(",");
   if (operators.length > MAX_ASKED_OPERATORS || !operators.every((operator) => ADDRESS.test(operator))) {
@@ -60,6 +60,13 @@ export function describeHeartbeats(c: Call): Response {
       `operators: give at most ${MAX_ASKED_OPERATORS} addresses, separated by commas.`,
     );
   }
+  return operators;
+}
+
+/** `GET /v0/heartbeats?operators=A,B[&reports]`: the nonce to sign, and when these operators were last heard. */
+export function describeHeartbeats(c: Call): Response {
+  const { heartbeats } = c.env;
+  const operators = askedOperators(c);
   const withReports = c.req.query("reports") !== undefined;
   const recordOf = (operator: string): HeartbeatReport | undefined => {
     const record = heartbeats.reportOf(operator);
@@ -69,9 +76,19 @@ export function describeHeartbeats(c: Call): Response {
   return c.json({ nonce: heartbeats.nonce(), workers, takesReports: true }, 200, { "cache-control": "no-store" });
 }
 
+/** `GET /v0/heartbeats/loads?operators=A,B[&seconds=N]`: the CPU and memory use of these operators' machines. */
+export function describeLoads(c: Call): Response {
+  const seconds = Number(c.req.query("seconds") ?? LOAD_HISTORY_SECONDS);
+  if (!Number.isInteger(seconds) || seconds < 1 || seconds > LOAD_HISTORY_SECONDS) {
+    throw storageError("STORAGE_BAD_INPUT", `seconds: give a whole number from 1 to ${LOAD_HISTORY_SECONDS}.`);
+  }
+  const histories = askedOperators(c).map((operator) => [operator, c.env.loads.historyOf(operator, seconds)]);
+  return c.json({ workers: Object.fromEntries(histories) }, 200, { "cache-control": "no-store" });
+}
+
 /** `POST /v0/heartbeats[?report]`: the operator's signature takes the place of the access token. */
 export async function takeHeartbeat(c: Call): Promise<Response> {
-  const { heartbeats } = c.env;
+  const { heartbeats, loads } = c.env;
   const body = await readBody(c, MAX_HEARTBEAT_BYTES[c.req.query("report") === undefined ? "plain" : "withReport"]);
   const { operator, nonce, signature, report, isUpdate } = parseBody(body, heartbeat, "heartbeat");
   requireFresh(c, nonce);
@@ -81,6 +98,8 @@ export async function takeHeartbeat(c: Call): Promise<Response> {
   }
   heartbeats.record(operator.toLowerCase());
   if (report !== undefined) heartbeats.attach(operator.toLowerCase(), report);
+  const load = report === undefined ? undefined : loadIn(report);
+  if (load !== undefined) loads.record(operator.toLowerCase(), load);
   return c.body(null, 204);
 }
 

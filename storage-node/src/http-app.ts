@@ -16,7 +16,7 @@ import {
 } from "./files/routes.ts";
 import { BusyError } from "./gate.ts";
 import { answerMember, sendOwnBlock } from "./group/routes.ts";
-import { describeHeartbeats, exchangeAnnouncements, takeHeartbeat } from "./heartbeat-routes.ts";
+import { describeHeartbeats, describeLoads, exchangeAnnouncements, takeHeartbeat } from "./heartbeat-routes.ts";
 import { announceHolder, Holders } from "./holders.ts";
 import { type Env, wantsOnlyCached } from "./http-call.ts";
 import { admit, isLoopback, REQUESTS } from "./http-limits.ts";
@@ -103,6 +103,7 @@ export function createApp(): Hono<Env> {
     .post("/v0/peers/:rest{.*}", admit(REQUESTS.peers), (c) => announceHolder(c, holders))
     .get("/v0/heartbeats", noHead, describeHeartbeats)
     .post("/v0/heartbeats", takeHeartbeat)
+    .get("/v0/heartbeats/loads", noHead, describeLoads)
     .post("/v0/heartbeats/segments", exchangeAnnouncements)
     .get("/v0/stops/:rest{.*}", noHead, (c) => stops.describe(c))
     .put("/v0/stops/:rest{.*}", (c) => stops.take(c))

@@ -19,6 +19,7 @@ import type { Group } from "./group/group.ts";
 import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
+import type { LoadBook } from "./load-book.ts";
 import type { LogBook } from "./log-book.ts";
 import type { Mailboxes } from "./mailbox/mailboxes.ts";
 import type { OutputUploads } from "./output-uploads.ts";
@@ -38,6 +39,7 @@ export interface HttpServerOptions {
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;
   readonly heartbeats: HeartbeatBook;
+  readonly loads: LoadBook;
   readonly announcements: AnnouncementBook;
   readonly exclusions: ExclusionLists;
   /** Undefined where the service cannot ask the chain who may write logs. */

@@ -22,6 +22,7 @@ import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
+import { LoadBook } from "./load-book.ts";
 import { LOG_LIMITS, LogBook } from "./log-book.ts";
 import { CheckpointCopies } from "./mailbox/checkpoint-copies.ts";
 import { Mailboxes } from "./mailbox/mailboxes.ts";
@@ -146,6 +147,7 @@ class Service implements StorageService {
         compress: this.#options.compress,
         uploads,
         heartbeats: this.#heartbeats,
+        loads: new LoadBook({ now, isOpenNetwork: this.#options.group?.isOpenNetwork }),
         announcements: new AnnouncementBook(now),
         exclusions,
         logs: this.#openLogs(),

@@ -4,12 +4,13 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { announceSegments, fetchLiveness, fetchRunners, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { announceSegments, fetchLiveness, fetchLoads, fetchRunners, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { hearWorkers, Names } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { HEARTBEAT_LIMITS, HeartbeatBook } from "../src/heartbeat-book.ts";
 import { createStorageService } from "../src/index.ts";
+import { LOAD_LIMITS, LoadBook } from "../src/load-book.ts";
 import { silent } from "../src/settings.ts";
 
 describe("heartbeats", () => {
@@ -48,6 +49,47 @@ describe("heartbeats", () => {
     expect(await statusAt(url)).to.equal("offline");
     await sendHeartbeat(url, worker);
     expect(await statusAt(url)).to.equal("online");
+  });
+
+  const LOAD = { cpuPercent: 40, threads: 8, usedMib: 1_000, totalMib: 16_000 };
+  const reportLoad = (url, load, signer = worker) =>
+    sendHeartbeat(url, signer, undefined, { report: JSON.stringify({ state: "ready", jobs: [], load }) });
+
+  it("keep each machine's load, and none for a worker that reports none or nonsense", async () => {
+    const [{ url }, restarted] = [await start(), await start()];
+    const loadsIn = (seconds) =>
+      fetchLoads([restarted.url, url, `${url}/older`], [worker.address, other.address], { seconds });
+    const nonsense = [undefined, "high", { ...LOAD, cpuPercent: 101 }, { ...LOAD, usedMib: 16_001 }];
+    for (const [index, load] of nonsense.entries()) {
+      await reportLoad(url, { ...LOAD, cpuPercent: index });
+      await reportLoad(url, load, other);
+      now += 10_000;
+    }
+    await reportLoad(restarted.url, LOAD);
+    const samples = [40, 30, 20, 10].map((age, index) => [age, index, 1_000]);
+    expect([...(await loadsIn(600))]).to.deep.equal([[worker.address, { threads: 8, totalMib: 16_000, samples }]]);
+    expect((await loadsIn(25)).get(worker.address).samples).to.deep.equal(samples.slice(2));
+    for (const seconds of [0, 3_601, "soon"]) {
+      expect((await loadsIn(seconds).catch((error) => error)).message).to.contain("from 1 to 3600");
+    }
+  });
+
+  it("bound the history of loads, and tell none once the network is open", () => {
+    let isOpen = false;
+    const book = new LoadBook({ now: () => now, isOpenNetwork: () => isOpen });
+    const countOf = (operator) => book.historyOf(operator, 86_400)?.samples.length;
+    for (let second = 0; second < 7_200; second++, now += 1_000) book.record("eager", LOAD);
+    expect(countOf("eager")).to.equal(3_600_000 / LOAD_LIMITS.spacingMs + 1);
+    now -= 86_400_000;
+    book.record("eager", LOAD);
+    expect(countOf("eager"), "after the clock was set back").to.equal(1);
+    for (let index = 0; index < LOAD_LIMITS.operators; index++) book.record(`${index}`, LOAD);
+    expect([countOf("eager"), countOf("0")]).to.deep.equal([undefined, 1]);
+    isOpen = true;
+    book.record("late", LOAD);
+    expect(countOf("0")).to.equal(undefined);
+    isOpen = false;
+    expect(countOf("late")).to.equal(undefined);
   });
 
   it("list who runs a segment for 30 seconds, and let only one of two rivals in", async () => {

@@ -77,6 +77,7 @@ import { Sampler } from "./services/sampler.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
+import { MachineGauge } from "./services/status/machine-gauge.ts";
 import { OwnReport } from "./services/status/own-report.ts";
 import { ProfitLog } from "./services/status/profit-log.ts";
 import { Refutations } from "./services/status/refutations.ts";
@@ -424,7 +425,8 @@ export function compose({
     isDraining: () => isStopping() || shared.directory.machine?.isDraining === true,
     isLocal: modules.isLocal === true,
   });
-  const heartbeats = new Heartbeats({ ...shared, ownReport, pools });
+  const gauge = modules.reportsLoad ? new MachineGauge(shared.gate) : undefined;
+  const heartbeats = new Heartbeats({ ...shared, ownReport, pools, gauge });
   const blocker = config.run.keep_awake === false ? undefined : modules.power?.blocker;
   const keepAwake = blocker && new KeepAwake({ blocker, isNeeded: () => needsMachine(reporter.status()), log });
   const treasurer = new Treasurer(shared);

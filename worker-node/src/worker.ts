@@ -66,6 +66,8 @@ export interface WorkerModules {
   readonly machine?: (() => Machine) | undefined;
   /** @internal How the machine is kept awake, and tells of a suspend. Without it, the worker does not handle sleep. */
   readonly power?: Power | undefined;
+  /** @internal Whether it measures this machine's CPU and memory use, which it reports on a closed network. */
+  readonly reportsLoad?: boolean | undefined;
   /** @internal Whether the whole network runs on this machine. The worker then reports its state as on a closed network. */
   readonly isLocal?: boolean | undefined;
 }

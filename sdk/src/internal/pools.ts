@@ -108,6 +108,7 @@ export { rawCid } from "../storage/cid.ts";
 export { announceSegments, fetchRunners, type Runners } from "../storage/http/announcements.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { announce, peerKeySchema } from "../storage/http/holders.ts";
+export { fetchLoads } from "../storage/http/machine-loads.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export { ANNOUNCEMENT_LIMITS, type Announcement, signerOfAnnouncements } from "../storage/service/announcements.ts";
 export type { EscrowEvent, EscrowRange } from "../storage/service/escrows.ts";
@@ -119,5 +120,12 @@ export {
   MAX_REPORT_BYTES,
   signerOfHeartbeat,
 } from "../storage/service/heartbeat.ts";
+export {
+  LOAD_HISTORY_SECONDS,
+  type LoadHistory,
+  type LoadSample,
+  loadIn,
+  type MachineLoad,
+} from "../storage/service/machine-load.ts";
 export { loadEscrows, loadParties, NetworkLookup } from "../storage/service/network-lookup.ts";
 export { escrowFor, type Room } from "../storage/service/room.ts";

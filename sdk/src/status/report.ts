@@ -1,6 +1,7 @@
 /** What a worker says of itself with its heartbeats: `docs/reference/storage.md`, "Heartbeats". */
 import * as z from "zod/mini";
 import { MAX_REPORT_BYTES } from "../storage/service/heartbeat.ts";
+import type { MachineLoad } from "../storage/service/machine-load.ts";
 import { shortLine } from "./text.ts";
 
 const MAX_TEXT = 200;
@@ -31,6 +32,8 @@ export interface WorkerReport {
   readonly threads?: Usage | undefined;
   readonly memory?: Usage | undefined;
   readonly gpus?: Usage | undefined;
+  /** Only for the storage service, which keeps its history. */
+  readonly load?: MachineLoad | undefined;
   /** No unfinished job of this market was posted before this block. */
   readonly openSince?: { readonly market: string; readonly block: number } | undefined;
   readonly jobs: readonly ReportedJob[];

@@ -130,7 +130,7 @@ async function serve(
       log,
       idleMs: IDLE_MS,
     },
-    { power: machinePower.open() },
+    { power: machinePower.open(), reportsLoad: true },
   );
   try {
     await worker.start(AbortSignal.any([signal, refused.signal]));

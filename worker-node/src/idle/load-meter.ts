@@ -60,6 +60,6 @@ export class LoadMeter {
   }
 }
 
-function busyMs(processors: readonly CpuInfo[]): number {
+export function busyMs(processors: readonly CpuInfo[]): number {
   return processors.reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
 }

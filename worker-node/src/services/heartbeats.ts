@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import { describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
-import { HEARTBEAT_SECONDS, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { HEARTBEAT_SECONDS, type MachineLoad, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { encodeReport, type WorkerReport } from "@conun/sdk/internal/status";
 import { Component } from "../component.ts";
 import { heartbeatTargets, MAX_TARGETS } from "../strategy/heartbeat-targets.ts";
 import type { PoolWatch } from "./pool-watch.ts";
 import type { Service, Shared } from "./service.ts";
+import type { MachineGauge } from "./status/machine-gauge.ts";
 import type { OwnReport } from "./status/own-report.ts";
 
 /** Heartbeats in one interval, however fast the targets change. */
@@ -20,6 +21,7 @@ interface HeartbeatsParts
   extends Pick<Shared, "account" | "client" | "log" | "market" | "policy" | "signal" | "storages" | "works"> {
   readonly pools: Pick<PoolWatch, "isMember">;
   readonly ownReport: Pick<OwnReport, "build" | "isConfidential">;
+  readonly gauge: Pick<MachineGauge, "read"> | undefined;
 }
 
 /** Tells storage services that this worker runs, and the network's own what it does. It has a timer of its own, because rounds wait for the chain. */
@@ -29,6 +31,8 @@ export class Heartbeats extends Component<HeartbeatsParts> implements Service {
   readonly #served = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
   #report: WorkerReport | undefined;
+  /** Of the last interval. It goes only with the regular heartbeats, and only where strangers cannot read it. */
+  #load: MachineLoad | undefined;
   #updateAt = 0;
   /** By service. An update waits for the request before it, which it could otherwise overtake. */
   readonly #sending = new Map<string, Promise<void>>();
@@ -46,7 +50,9 @@ export class Heartbeats extends Component<HeartbeatsParts> implements Service {
     else this.#report = undefined;
     this.#send();
     if (this.#timer !== undefined || this.#targets.length === 0) return;
+    this.parts.gauge?.read();
     this.#timer = setInterval(() => {
+      this.#load = this.parts.gauge?.read();
       this.#served.clear();
       this.#send();
     }, HEARTBEAT_SECONDS * 1000).unref();
@@ -91,11 +97,12 @@ export class Heartbeats extends Component<HeartbeatsParts> implements Service {
   }
 
   async #sendTo(url: string, isUpdate: boolean): Promise<void> {
-    const { client, log, storages } = this.parts;
+    const { client, log, ownReport, storages } = this.parts;
     const { signal } = this.#over;
     if (client.signer === undefined) return;
+    const load = isUpdate || !ownReport.isConfidential ? undefined : this.#load;
     // A job can name anybody's service, so only the network's own get the report.
-    const report = this.#report && storages.spares.includes(url) ? encodeReport(this.#report) : undefined;
+    const report = this.#report && storages.spares.includes(url) ? encodeReport({ ...this.#report, load }) : undefined;
     await sendHeartbeat(url, client.signer, signal, { report, isUpdate }).catch((error: unknown) => {
       if (!signal.aborted) log.debug({ url, error: describeError(error) }, "a heartbeat was not delivered");
     });
