@@ -205,11 +205,15 @@ describe("a closed network's gateways", function () {
       "keeper-key/0x04",
       "access/usage",
       "access/uploads",
+      "storage/v0/heartbeats/loads",
       "x/../status",
     ];
     const requests = [
       ...[...reads, ...others].map((path) => [path, "GET"]),
-      ...["", "rpc", "index", "storage/v0/objects", "storage/v0/group/offer"].map((path) => [path, "POST"]),
+      ...["", "rpc", "index", "access/decisions", "storage/v0/objects", "storage/v0/group/offer"].map((path) => [
+        path,
+        "POST",
+      ]),
       ["storage/v0/runs/0x1", "PUT"],
     ];
     for (const [path, method] of requests) {
@@ -542,6 +546,92 @@ describe("a closed network's gateways", function () {
     await untilMember(second, false);
     await change({ hash: newSecretPair().hash });
     expect((await fetch(`${urlOf(second)}/status`)).status, "after a revocation").to.equal(401);
+  });
+
+  const ask = async (url, decision, headers = {}) => {
+    const response = await fetch(`${url}/access/decisions`, {
+      method: "POST",
+      body: JSON.stringify(decision),
+      headers,
+    });
+    return { status: response.status, ...(await response.json()) };
+  };
+
+  it("take decisions only from the administrator, and not from another site's page", async () => {
+    const [[chief], [user], [worker], [shared]] = [
+      await invite("chief", { isAdministrator: true }),
+      await invite("clerk"),
+      await invite("tinkerer", { stake: "1" }),
+      await inviteMachines("rack", 1),
+    ];
+    const machine = newMachine();
+    await joinAt(shared, "rack", machine);
+    const decisions = [
+      { action: "invite", name: "friend" },
+      { action: "revoke", name: "clerk" },
+      { action: "drain", name: "rack" },
+    ];
+    const sent = () => anvil.request("eth_getTransactionCount", administrator.address, "pending");
+    await untilMember(machine, true);
+    const before = await sent();
+    for (const decision of decisions) {
+      for (const url of [user, worker, shared, urlOf(machine)]) {
+        expect(await ask(url, decision)).to.include({ status: 403, refusal: "not-administrator" });
+      }
+      for (const origin of ["https://other.example", "http://localhost:1", "null"]) {
+        expect(await ask(chief, decision, { origin })).to.include({ status: 403, refusal: "other-site" });
+      }
+    }
+    expect((await fetch(`${chief}/access/decisions?action=revoke&name=clerk`)).status).to.equal(404);
+    const refused = [
+      [{ action: "invite", name: "deputy", isAdministrator: true }, "malformed"],
+      [{ action: "invite", name: "many", machines: 257 }, "malformed"],
+      [{ action: "invite", name: "x".repeat(5_000) }, "malformed"],
+      [{ action: "open" }, "malformed"],
+      [{ action: "invite", name: "two\nlines" }, "bad-name"],
+      [{ action: "invite", name: "clerk" }, "already-invited"],
+      [{ action: "invite", name: "clerk", machines: 1, replace: true }, "other-kind"],
+      [{ action: "invite", name: "rack", replace: true }, "other-kind"],
+      [{ action: "invite", name: "chief", replace: true }, "own-invitation"],
+      [{ action: "revoke", name: "chief" }, "own-invitation"],
+      [{ action: "revoke", name: "nobody" }, "unknown-name"],
+      [{ action: "drain", name: "nothing" }, "unknown-name"],
+    ];
+    for (const [decision, refusal] of refused) expect(await ask(chief, decision)).to.include({ refusal });
+    expect(await sent(), "nothing was recorded").to.equal(before);
+
+    await decide({ kind: "network", closed: false });
+    expect(await ask(chief, decisions[0])).to.include({ refusal: "not-administrator" });
+    await decide({ kind: "network", closed: true });
+    await invite("chief");
+    expect(await ask(chief, decisions[0])).to.include({ status: 401 });
+  });
+
+  it("invite, drain and revoke for the administrator, on all validators", async () => {
+    const [, chief] = await invite("chief", { isAdministrator: true });
+    await anvil.fund(developmentSigner(1).address, con("1"));
+    const own = { origin: new URL(chief).origin };
+    const atFirst = ({ invitation }) => `${validators[0].url}/invite/${invitation.split("/").at(-1)}`;
+    const twice = await Promise.all(
+      ["Zoe\u0308", "Zo\u00eb"].map((name) => ask(chief, { action: "invite", name }, own)),
+    );
+    expect(twice.map(({ refusal }) => refusal)).to.have.members([undefined, "already-invited"]);
+    const [zoe] = await usageOf(atFirst(twice.find(({ invitation }) => invitation)));
+    expect(zoe).to.include({ name: "Zo\u00eb", computeQuota: String(con("10000")), stake: null });
+
+    const machine = newMachine();
+    const shared = atFirst(await ask(chief, { action: "invite", name: "bench", machines: 1 }));
+    expect(await joinAt(shared, "bench", machine)).to.equal("bench");
+    const listedAfter = async (decision) => {
+      expect(await ask(chief, { name: "bench", ...decision })).to.deep.equal({ status: 200 });
+      await validators[0].access.sync();
+      return (await directoryOf(validators[0].access)).machines.find(({ name }) => name === "bench");
+    };
+    expect(await listedAfter({ action: "drain" })).to.include({ isDraining: true });
+    expect(await listedAfter({ action: "drain", undo: true })).to.include({ isDraining: false });
+    await untilMember(machine, true);
+    expect(await listedAfter({ action: "revoke" })).to.equal(undefined);
+    await untilMember(machine, false);
   });
 
   it("advance CON in a lab, so that jobs need no transfer, and leave the whole quota to any account", async () => {

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { abortable } from "@conun/sdk/internal";
-import { DIRECTORY_PATH } from "@conun/sdk/internal/pools";
+import { DECISIONS_PATH, DIRECTORY_PATH } from "@conun/sdk/internal/pools";
 import { ACCESS_HEADER, ACCESS_REFUSALS, USAGE_PATH } from "@conun/sdk/protocol";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, refuseStorage, sendJson } from "../gateway/http.ts";
@@ -38,6 +38,9 @@ const isGuarded = ({ method }: IncomingMessage, path: string): boolean =>
   ["/storage/", "/access/", KEEPER_PATH].some((prefix) => path.startsWith(prefix)) ||
   (path === "/" && method === "POST");
 
+export const isDecision = ({ method }: IncomingMessage, path: string): boolean =>
+  method === "POST" && path === DECISIONS_PATH;
+
 /** Admits requests to a validator's public port, and ends those that lose their right while they run. */
 export class Gate {
   readonly #access: Access;
@@ -68,7 +71,7 @@ export class Gate {
       response.setHeader(ACCESS_HEADER, standing.refusal).setHeader("www-authenticate", "Bearer");
       if (isStorage) refuseStorage(response, 401, { code: "STORAGE_DENIED", message, hint: HINT });
       else refuse(response, 401, CODES.rejected, `${message} ${HINT}`);
-    } else if (path.startsWith("/access/")) await this.#report(response, place, standing);
+    } else if (path.startsWith("/access/") && !isDecision(request, path)) await this.#report(response, place, standing);
     else return standing;
     return undefined;
   }

@@ -47,7 +47,7 @@ export const termsSchema = z.object({
   stake: wei.nullable(),
   /** Makes it an invitation for this many machines of the network's pool. It cannot post jobs. */
   machines: z.int().min(1).max(MAX_MACHINES).optional(),
-  /** Sees all users' usage. Decisions still need a validator's key. */
+  /** Sees all users' usage, and can have a validator invite, revoke and drain. */
   isAdministrator: z.boolean().optional(),
 });
 export type Terms = z.output<typeof termsSchema>;

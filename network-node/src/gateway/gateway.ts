@@ -6,7 +6,8 @@ import { clientOf } from "@conun/sdk/internal/node";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
-import { Gate, liftInvitation } from "../access/gate.ts";
+import { Decisions } from "../access/decisions.ts";
+import { Gate, isDecision, liftInvitation } from "../access/gate.ts";
 import { keepPool } from "../access/pool-keeper.ts";
 import { StorageQuota } from "../access/storage-quota.ts";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -78,9 +79,11 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const gate = access && new Gate(access);
   const quota = access && new ComputeQuota(access, signer.connect);
   const storageQuota = access && quota && new StorageQuota(access, quota);
+  const decisions = access && new Decisions(access, folder, signer.connect);
   const described = () =>
     descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, access?.isClosed);
-  const knownApps = (): string[] => [...roster.seats.map(({ url }) => url), ...(settings.coordinators ?? [])];
+  const validatorApps = (): string[] => roster.seats.map(({ url }) => url);
+  const knownApps = (): string[] => [...validatorApps(), ...(settings.coordinators ?? [])];
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {
@@ -112,6 +115,10 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
       // A closed network has quotas, and its users want speed.
       const load = access?.isClosed ? 0 : disk.load;
       return answerRpc(request, response, { chain: chain.current, geth, relay, usage, quota, caller, load });
+    }
+    if (decisions !== undefined && isDecision(request, path)) {
+      const isFromOtherSite = request.headers.origin !== undefined && !isKnownPage(request, validatorApps());
+      return decisions.answer(request, response, { caller, isFromOtherSite, usage });
     }
     if (path === "/index")
       return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });

@@ -25,7 +25,7 @@ export function refuseStorage(
   refuseWith(response, status, { error });
 }
 
-function refuseWith(response: ServerResponse, status: number, body: object): void {
+export function refuseWith(response: ServerResponse, status: number, body: object): void {
   let drained = 0;
   response.req.on("data", (part: Buffer) => {
     drained += part.length;

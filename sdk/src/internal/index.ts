@@ -2,6 +2,7 @@
 // Everything here also runs in browsers; what needs Node is in node.ts.
 
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
+export { DEFAULT_TERMS, POOL_TERMS } from "../access/default-terms.ts";
 export { usableWith } from "../access/invitations.ts";
 export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";

@@ -1,6 +1,14 @@
 // Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
 
 export { accountStatement, setUpAccount } from "../access/account-set-up.ts";
+export {
+  DECISION_REFUSALS,
+  DECISIONS_PATH,
+  type Decision,
+  type DecisionAnswer,
+  type DecisionRefusal,
+  sendDecision,
+} from "../access/administration.ts";
 export { availableQuota } from "../access/allowance.ts";
 export {
   DIRECTORY_PATH,

@@ -1,10 +1,9 @@
 import type { Actions } from "@conun/cli-kit";
-import { MAX_MACHINES } from "@conun/sdk/internal";
+import { DEFAULT_TERMS, MAX_MACHINES, POOL_TERMS } from "@conun/sdk/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { amount, whole } from "../../job/options.ts";
 import { memberCommand } from "../member-option.ts";
-import { DEFAULT_TERMS, POOL_TERMS } from "./defaults.ts";
 import type { Limit } from "./terms.ts";
 
 const UNITS = { b: 1, kb: 1e3, mb: 1e6, gb: 1e9, tb: 1e12, kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30, tib: 2 ** 40 };

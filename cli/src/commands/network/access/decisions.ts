@@ -4,13 +4,12 @@ import {
   decide,
   foldersNamed,
   type MemberFolder,
-  newSecretPair,
   openFolder,
   reportFor,
   USER_NAME,
   urlOf,
 } from "@conun/network-node";
-import { directoriesFor } from "@conun/network-node/internal";
+import { directoriesFor, newInvitation, revocationOf } from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -19,7 +18,7 @@ import { ensurePool } from "../closed/pool.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
 import { addressWarnings, browserNote } from "./encryption-notes.ts";
-import { type TermsOptions, termsOf, usualTerms } from "./terms.ts";
+import { type TermsOptions, termsOf } from "./terms.ts";
 
 /** Any validator decides for the whole network, so of several folders the first will do. */
 export async function administer(context: Context, options: MemberOption, typed?: string) {
@@ -101,15 +100,12 @@ export async function inviteCommand(context: Context, typed: string, options: Te
   }
   if (isForMachines && !context.dryRun) await ensurePool(context, folder);
   const hasPool = (await directoriesFor(folder, context.signal)).directory?.pool !== undefined;
-  const usual = usualTerms({ hasPool, isForMachines });
-  const { secret, hash } = newSecretPair();
-  const hasExpired = Date.parse(user?.expires ?? "") <= Date.now();
-  const terms = { ...(user === undefined ? usual : hasExpired && { expires: null }), ...named, hash };
+  const { secret, record: entry } = newInvitation({ name, known: user, named, hasPool });
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
-  await record(context, folder, { kind: "user", name, terms }, { name, invitation }, invitation);
+  await record(context, folder, entry, { name, invitation }, invitation);
   if (context.dryRun) return;
   if (user?.isAdministrator) await logIn(context, invitation, { folder: folder.path });
-  const use = usageHint({ isForMachines, isForWorker: (terms.stake ?? user?.stake ?? null) !== null, hasPool });
+  const use = usageHint({ isForMachines, isForWorker: (entry.terms.stake ?? user?.stake ?? null) !== null, hasPool });
   context.out.note(`The invitation is a secret, and is shown only once. ${use}`);
   const forBrowsers = options.worker || isForMachines ? undefined : await browserNote(folder);
   if (forBrowsers !== undefined) context.out.note(forBrowsers);
@@ -122,7 +118,7 @@ export async function revokeCommand(context: Context, typed: string, options: Me
   const { folder, closed, name, user } = await administer(context, options, typed);
   if (user === undefined) throw unknownUser(name);
   const text = `The invitation of "${name}" is revoked.${closed ? "" : " The network is open, so it needs none."}`;
-  await record(context, folder, { kind: "user", name, terms: { hash: null } }, { name }, text);
+  await record(context, folder, revocationOf(name), { name }, text);
 }
 
 /** `conun network quota NAME` */

@@ -1,6 +1,6 @@
-import { type MemberFolder, type Seat, urlOf } from "@conun/network-node";
-import { movedWarning, tlsIdentityOf } from "@conun/network-node/internal";
-import { isClearText, pinOf } from "@conun/sdk/internal";
+import type { MemberFolder, Seat } from "@conun/network-node";
+import { browserFingerprint, movedWarning } from "@conun/network-node/internal";
+import { isClearText } from "@conun/sdk/internal";
 import { reachableMembers } from "@conun/sdk/members";
 
 /** Names the validators that other machines reach without HTTPS, if there are any. */
@@ -21,11 +21,11 @@ export function addressWarnings({ settings }: MemberFolder, seats: readonly Seat
 
 /** What a browser's user has to know, if a validator's invitations lead to its self-signed certificate. */
 export async function browserNote(folder: MemberFolder): Promise<string | undefined> {
-  if (pinOf(urlOf(folder.settings)) === undefined) return undefined;
-  const { certificate } = await tlsIdentityOf(folder);
+  const fingerprint = await browserFingerprint(folder);
+  if (fingerprint === undefined) return undefined;
   return [
     "The commands verify the server by themselves. A browser warns that its certificate is self-signed:",
     "view the certificate, and continue only if its SHA-256 fingerprint is",
-    `  ${certificate.fingerprint256.replaceAll(":", "").toLowerCase()}`,
+    `  ${fingerprint}`,
   ].join("\n");
 }

@@ -1,9 +1,8 @@
 import type { Terms } from "@conun/network-node";
-import { con } from "@conun/sdk";
+import { isPersonsName, usualStake } from "@conun/network-node/internal";
 import type { UserUsage } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { MemberOption } from "../member-option.ts";
-import { DEFAULT_TERMS, POOL_TERMS } from "./defaults.ts";
 
 /** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
 export type Limit<T> = T | "none";
@@ -20,32 +19,11 @@ export interface TermsOptions extends MemberOption {
   readonly replace?: boolean;
 }
 
-const USUAL_STAKE = String(con(DEFAULT_TERMS.stakeCon));
-
-/** A new user's terms where the options name none. Machines post no jobs, and return whatever the users' jobs produce. */
-export function usualTerms({
-  hasPool,
-  isForMachines,
-}: {
-  hasPool: boolean;
-  isForMachines?: boolean;
-}): Omit<Terms, "hash"> {
-  const { computeCon, storageGb, outputsGb } = hasPool ? POOL_TERMS : DEFAULT_TERMS;
-  return {
-    compute: isForMachines ? "0" : String(con(computeCon)),
-    storage: storageGb * 1e9,
-    outputs: isForMachines ? null : outputsGb * 1e9,
-    per: DEFAULT_TERMS.per,
-    expires: DEFAULT_TERMS.expires,
-    stake: null,
-  };
-}
-
 /** The terms that the options name. @throws CliError USAGE if they mix a person's with those of machines. */
 export function termsOf(options: TermsOptions, user: UserUsage | undefined): Partial<Terms> {
   const { compute, storageQuota: storage, outputQuota: outputs, per, expires, worker, stake, machines } = options;
   const hint = "Invite people and machines under different names.";
-  if (machines !== undefined && user !== undefined && user.machines === undefined) {
+  if (machines !== undefined && isPersonsName(user)) {
     throw cliError("USAGE", `"${user.name}" was not invited with --machines.`, { hint });
   }
   if (compute !== undefined && (machines ?? user?.machines) !== undefined) {
@@ -58,7 +36,7 @@ export function termsOf(options: TermsOptions, user: UserUsage | undefined): Par
     ...(expires !== undefined && { expires: expires === "none" ? null : expires }),
     ...(per !== undefined && { per }),
     ...(machines !== undefined && { machines }),
-    ...((worker || machines !== undefined) && { stake: user?.stake ?? USUAL_STAKE }),
+    ...((worker || machines !== undefined) && { stake: usualStake(user) }),
     ...(stake !== undefined && { stake: String(stake) }),
   };
 }

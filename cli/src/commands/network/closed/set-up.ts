@@ -1,5 +1,5 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
-import { directoriesFor } from "@conun/network-node/internal";
+import { directoriesFor, usualTerms } from "@conun/network-node/internal";
 import { pinOf } from "@conun/sdk/internal";
 import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
 import { secretFor } from "@conun/sdk/members";
@@ -11,7 +11,6 @@ import { pairs } from "../../../output/output.ts";
 import { logIn } from "../../login.ts";
 import { prepareLoginAccount } from "../../login-account.ts";
 import { browserNote } from "../access/encryption-notes.ts";
-import { usualTerms } from "../access/terms.ts";
 import type { StartOptions } from "../start-options.ts";
 import { ensurePool } from "./pool.ts";
 import { trustText } from "./trust-text.ts";
