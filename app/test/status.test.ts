@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { namesIn } from "../src/core/directory.ts";
+import { trendOf } from "../src/core/load.ts";
 import { KEPT, RunLogs } from "../src/core/logs.ts";
 import { hoursText, monthsUpTo, totalsOf, usageRows } from "../src/core/status.ts";
 
@@ -73,5 +74,23 @@ describe("logs in the web app", () => {
     const ends = Array.from({ length: KEPT.runs + 9 }, (_, at) => end(at + 1, at === 2 ? 1 : 0));
     const { runs, omitted } = collected([line(0, "running"), ...ends]);
     expect([runs[0].task, runs[1].task, runs.length, omitted]).to.deep.equal([3, 0, KEPT.runs, 10]);
+  });
+});
+
+describe("a chart of a machine's use", () => {
+  it("draws from zero to the machine's size, and leaves a gap where nothing was reported", () => {
+    const points = [595, 585, 565, 15, 5].map((age, index) => [age, 4 * index] as const);
+    expect(trendOf(points, 600, 16)).to.deep.equal({
+      current: 16,
+      mean: 8,
+      peak: 16,
+      line: "M0 100L5 100L15 75L35 50M575 25L585 25L595 0",
+      area: "M0 100L5 100L15 75L35 50V100H0ZM575 25L585 25L595 0V100H575Z",
+    });
+  });
+
+  it("does not pass an old sample off as the current use", () => {
+    expect(trendOf([[40, 90]], 600, 100)).to.include({ current: undefined, peak: 90 });
+    expect(trendOf([], 600, 100)).to.equal(undefined);
   });
 });

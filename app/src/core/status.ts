@@ -39,6 +39,8 @@ export function monthsUpTo(time: number, count: number): string[] {
   );
 }
 
+export const gibText = (bytes: number): string => String(Number((bytes / 2 ** 30).toFixed(1)));
+
 /** Three significant digits, or all before the point. Short use never reads as none. */
 export function hoursText(hours: number, language: string): string {
   if (hours > 0 && hours < 0.001) return "< 0.001";

@@ -1,6 +1,9 @@
 import { useInvitation } from "@conun/sdk/members";
 import { remembered } from "../browser/remembered.ts";
 
+/** The URL of the validator that serves this page. */
+export const servingValidator = (): string => new URL(".", location.href).href.replace(/\/$/, "");
+
 /**
  * Uses the invitation in the page's address, or the one from an earlier visit, for the validator that serves the page.
  *
@@ -8,7 +11,7 @@ import { remembered } from "../browser/remembered.ts";
  */
 export function takeInvitation(): string {
   if (globalThis.location === undefined) return "";
-  const validator = new URL(".", location.href).href.replace(/\/$/, "");
+  const validator = servingValidator();
   const given = /^#invitation=([\w-]+)$/.exec(location.hash)?.[1];
   if (given !== undefined) {
     remembered.set("invitation", given);

@@ -8,6 +8,7 @@ import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
 import { testImage } from "../../../test/lib/podman.ts";
 import type { Program } from "../../../test/lib/process.ts";
 import { barriers } from "../lib/axe.ts";
+import { expectDraining, expectInvitations, expectLoadCharts } from "../lib/lab-machines.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
 const EVE = "<u>eve</u>";
@@ -131,6 +132,12 @@ describeWithEngines("the web app of a lab", () => {
     expect(await page.getByRole("link", { name: "align reads" }).count()).to.equal(0);
     await page.getByRole("link", { name: "Status" }).click();
   });
+
+  it("charts each machine's CPU and memory use", () => expectLoadCharts({ lab, page, open, expectSound }));
+
+  it("lets the administrator drain a machine, and undo that", () => expectDraining({ lab, page, open, expectSound }));
+
+  it("lets the administrator invite and revoke", () => expectInvitations({ lab, page, open, expectSound }));
 
   it("shows who runs, why others wait, and live logs, with markup as text", async () => {
     await elm.end();

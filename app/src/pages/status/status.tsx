@@ -1,13 +1,17 @@
 import type { NetworkStatus } from "@conun/sdk/internal/status";
+import type { UsageReport } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
 import { totalsOf } from "../../core/status.ts";
+import { type Administration, useAdministration } from "../../data/administration.ts";
 import { network } from "../../data/network.ts";
-import { useStatus } from "../../data/status.ts";
+import type { Query } from "../../data/query.ts";
+import { useStatus, useUsage } from "../../data/status.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Facts, Page, Section } from "../../parts/page.tsx";
 import { language } from "../../text/language.ts";
 import { statusWords as t } from "../../text/status.ts";
+import { Invitations, InviteButtons } from "./invitations.tsx";
 import { Machines } from "./machines.tsx";
 import { Finished, Queue } from "./queue.tsx";
 import { Usage } from "./usage.tsx";
@@ -15,7 +19,13 @@ import "./status.css";
 
 const number = (n: number): string => wholeNumber(n, language.value);
 
-function Overview({ status }: { readonly status: NetworkStatus }): JSX.Element {
+interface OverviewProps {
+  readonly status: NetworkStatus;
+  readonly usage: Query<UsageReport>;
+  readonly administration: Administration | undefined;
+}
+
+function Overview({ status, usage, administration }: OverviewProps): JSX.Element {
   const { machines, queue, omittedJobs } = status;
   const totals = totalsOf(status);
   return (
@@ -31,24 +41,28 @@ function Overview({ status }: { readonly status: NetworkStatus }): JSX.Element {
         />
       )}
       <Section title={t.machines}>
-        <Machines machines={machines} />
+        <Machines machines={machines} administration={administration} />
       </Section>
       <Section title={t.queue}>
         <Queue queue={queue} omittedJobs={omittedJobs} />
       </Section>
       <Finished queue={queue} />
-      <Usage />
+      <Usage current={usage} />
+      {administration && <Invitations {...administration} />}
     </>
   );
 }
 
 /** The first page of a closed network: what `conun status`, `job logs` and `network usage` print. */
 export default function Status(): JSX.Element {
+  const status = useStatus();
+  const usage = useUsage(undefined);
+  const administration = useAdministration(usage, status);
   return (
-    <Page title={network().name}>
+    <Page title={network().name} actions={administration && <InviteButtons decide={administration.decide} />}>
       <div class="lab-status">
-        <Answer of={useStatus()} lines={10}>
-          {(status) => <Overview status={status} />}
+        <Answer of={status} lines={10}>
+          {(known) => <Overview status={known} usage={usage} administration={administration} />}
         </Answer>
       </div>
     </Page>

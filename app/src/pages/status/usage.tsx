@@ -1,10 +1,11 @@
-import { pricePerHour, referencePriceOf, type UserUsage } from "@conun/sdk/protocol";
+import { pricePerHour, referencePriceOf, type UsageReport, type UserUsage } from "@conun/sdk/protocol";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
-import { bytes, shortCon } from "../../core/format.ts";
+import { bytes } from "../../core/format.ts";
 import { hoursText, monthsUpTo, usageRows } from "../../core/status.ts";
 import { network } from "../../data/network.ts";
 import { now } from "../../data/now.ts";
+import type { Query } from "../../data/query.ts";
 import { useUsage } from "../../data/status.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Section } from "../../parts/page.tsx";
@@ -25,12 +26,7 @@ function threadHours({ time }: UserUsage): string {
 function quota({ computeUsed, computeQuota }: UserUsage): ComponentChildren {
   if (computeQuota === null) return t.noLimit;
   const perHour = Number(pricePerHour(referencePriceOf(network())));
-  const con = (wei: string): string => shortCon(BigInt(wei), language.value);
-  return (
-    <span title={`${t.of(con(computeUsed), con(computeQuota))} CON`}>
-      <Gauge used={Number(computeUsed) / perHour} total={Number(computeQuota) / perHour} text={hours} />
-    </span>
-  );
+  return <Gauge used={Number(computeUsed) / perHour} total={Number(computeQuota) / perHour} text={hours} />;
 }
 
 interface TableProps {
@@ -84,9 +80,13 @@ function Table({ users, hasQuotas }: TableProps): JSX.Element {
   );
 }
 
-export function Usage(): JSX.Element {
+function Month({ month }: { readonly month: string }): JSX.Element {
+  return <Answer of={useUsage(month)}>{({ users }) => <Table users={usageRows(users)} hasQuotas={false} />}</Answer>;
+}
+
+/** @param current The report of the current quota period. */
+export function Usage({ current }: { readonly current: Query<UsageReport> }): JSX.Element {
   const month = useSignal("");
-  const usage = useUsage(month.value || undefined);
   return (
     <Section title={t.usage}>
       <select
@@ -102,7 +102,11 @@ export function Usage(): JSX.Element {
           <option key={one}>{one}</option>
         ))}
       </select>
-      <Answer of={usage}>{({ users }) => <Table users={usageRows(users)} hasQuotas={month.value === ""} />}</Answer>
+      {month.value === "" ? (
+        <Answer of={current}>{({ users }) => <Table users={usageRows(users)} hasQuotas />}</Answer>
+      ) : (
+        <Month month={month.value} />
+      )}
     </Section>
   );
 }
