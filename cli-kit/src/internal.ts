@@ -7,3 +7,4 @@ export { cloneRelease, releasedIn } from "./http/release-files.ts";
 export { listenerOf, reply, serveRoutes } from "./http/routes.ts";
 export { appFiles, placeOf, type ServeAppOptions, serveApp } from "./http/serve-app.ts";
 export { listen, type Serving } from "./http/serving.ts";
+export { isLabNetwork } from "./lab.ts";

@@ -1,5 +1,5 @@
 import { configuredNetwork, noticesTo } from "@conun/cli-kit";
-import { noteFirstTopUp } from "@conun/cli-kit/internal";
+import { isLabNetwork, noteFirstTopUp } from "@conun/cli-kit/internal";
 import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { withInvitation } from "@conun/sdk/members";
@@ -17,6 +17,7 @@ import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";
 import type { Context } from "./globals.ts";
+import { noteLab } from "./lab/words.ts";
 import { withChosenMarket } from "./market-choice.ts";
 import { passwordSources } from "./password.ts";
 import { unlockOnce } from "./resident.ts";
@@ -90,6 +91,7 @@ export async function networkOf({ config, out, signal }: Context): Promise<Netwo
   const open = (): Promise<NetworkDefinition> => configuredNetwork(config, { ...noticesTo(out), signal });
   // Its members are asked once for a command; the local network may be started meanwhile.
   const network = found.get(config) ?? (await open().catch((error: unknown) => asValidator(error, open)));
+  if (!found.has(config)) noteLab({ config }, await isLabNetwork(network, signal));
   if (network.members !== undefined) found.set(config, network);
   return network;
 }

@@ -37,7 +37,7 @@ export function addGlobalOptions(command: Command): Command {
     .option("--log-format <format>", "format of progress and errors on standard error: text or json")
     .option("--dry-run", "show what would be done, without sending anything")
     .option("--yes", "do not ask for confirmation")
-    .option("--verbose", "print the details of a job's plan and progress");
+    .option("--verbose", "print the details of a job's plan and progress; in a lab, also those of CON and the chain");
 }
 
 export function contextOf(command: Command, signal: AbortSignal): Context {

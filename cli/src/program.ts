@@ -6,7 +6,7 @@ import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { acceptImageCommand } from "./commands/job/containers/options.ts";
 import { addCompareOptions, addConfidenceOption, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
 import { nameJobInHint } from "./commands/job/hints.ts";
-import { addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
+import { addresses, addWaitingOptions, amount, compute, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPayCommands } from "./commands/pay/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
@@ -17,6 +17,8 @@ import { addVmCommands } from "./commands/vm/commands.ts";
 import { EXAMPLES, OVERVIEW } from "./examples.ts";
 import { addGlobalOptions, type Context, collect, contextOf } from "./globals.ts";
 import { VERSION } from "./installed.ts";
+import { rewordForLab } from "./lab/errors.ts";
+import { wordsFor } from "./lab/words.ts";
 import type { ServeSubgraph } from "./local/subgraph.ts";
 import { survivingOutages } from "./outages.ts";
 
@@ -49,7 +51,10 @@ export function createProgram(
   const act = actions<Context>(
     (command) => ({ ...contextOf(command, signal), runtime }),
     exit,
-    (error, { job }) => nameJobInHint(error, job),
+    (error, context) => {
+      nameJobInHint(error, context.job);
+      if (wordsFor(context).isLab) rewordForLab(error);
+    },
   );
 
   program.commandsGroup("Jobs:");
@@ -190,7 +195,7 @@ export function createProgram(
     .command("fund")
     .description("add to a job's budget; long tasks that were paused go on from their checkpoints")
     .argument("<job>", JOB)
-    .argument("<con>", "amount in CON", amount)
+    .argument("<con>", "amount in CON, or thread-hours such as 50h", compute)
     .action(act(async () => (await import("./commands/job/submit/fund.ts")).fundCommand));
   job
     .command("cancel")

@@ -10,7 +10,7 @@ class OneStream(WithJobs):
         def scaled(x):
             return scale // x
 
-        with executor(native=True) as pool:
+        with executor(native=True, progress=True) as pool:
             # It has answered whether the lab has a pool.
             [process] = resident._idle
             scale = 1024

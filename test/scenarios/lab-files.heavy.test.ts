@@ -93,7 +93,7 @@ describeWithEngines("large files in a lab", () => {
   it("encrypts a private job's files, checks them on another machine, and keeps them for a retry", async () => {
     await lab.desktop("two", forMachines);
     const { content, line, result } = jobOf("private", "exit 3", ["--private"]);
-    const [jobId] = /(?<=job )0x\w{64}/.exec(await laptop.refused(line));
+    const [jobId] = /(?<=job )0x\w{8}/.exec(await laptop.refused(line));
     const script = "mkdir /out/a; cat /in/data > /out/a/copy; echo done";
     const { out } = await laptop.run([
       "conun",
@@ -129,7 +129,7 @@ describeWithEngines("large files in a lab", () => {
       async () => !/These stay/.test((await laptop.run("conun job storage --free --yes")).out),
     );
     expect(await laptop.refused(line))
-      .to.contain("trap: undelivered")
+      .to.contain("error: output not delivered")
       .and.contain("original command again");
     await laptop.run(line);
     expect(result().equals(content)).to.equal(true);

@@ -49,7 +49,7 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
     const script = "while echo tick $((i = i + 1)) >&2; do sleep 1; done";
     const marks = workers.map(({ log }) => log.length);
     const mapping = laptop.start(map("--private", script));
-    const [jobId] = await until("it is posted", () => /0x[\da-f]{64}/.exec(mapping.log) ?? undefined);
+    const [jobId] = await until("it is posted", () => /(?<=^job )0x[\da-f]{8}/m.exec(mapping.log) ?? undefined);
     const follower = laptop.start(`conun job logs ${jobId} 0 -f`);
     const ticks = () => follower.out.match(/^tick \d+$/gm) ?? [];
     const context = () => follower.log + mapping.log;
@@ -60,7 +60,7 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
     expect(await shown("status")).to.match(new RegExp(`0/1 +1 +0 +${machine}`));
     expect(await shown(`job describe ${jobId}`)).to.match(new RegExp(`1 running\nleased batches +1 on ${machine}`));
     expect(await shown("job list")).to.contain("running");
-    expect((await lab.computer(machine).run("conun-worker status")).out).to.contain("has finished 1 leased batch");
+    expect((await lab.computer(machine).run("conun-worker status")).out).to.contain("has finished 1 batch");
 
     await lab.validator.end("SIGKILL");
     const failed = (worker, i) => worker.log.slice(marks[i]).includes("task logs could not be uploaded");

@@ -48,7 +48,7 @@ describe("the status of a lab", function () {
     expect(await shown(ada, "job list --all")).to.match(/ by bob\n {2}0x\w{8} +check /);
     const { jobs } = JSON.parse(await shown(ada, "job list --all --output json"));
     expect(jobs.flatMap(({ name }) => name ?? [])).to.eql(["sleep"]);
-    expect(await shown(bob, `job describe ${id}`)).to.match(/requester +ada .*\n0 +stopped .* pc1 released/s);
+    expect(await shown(bob, `job describe ${id}`)).to.match(/user +ada\n.*\n0 +stopped .* pc1 released/s);
 
     await lab.server.run("conun network drain pc1");
     await pc2.end();

@@ -53,7 +53,7 @@ describeWithEngines("a lab's default network and pool", () => {
     const words = documentedCommands().at(-1).split(" ").slice(1);
     expect(await outputOf(command(), words))
       .to.contain("1 of 1")
-      .and.contain("trust in pool lab");
+      .and.contain("thread-hours");
   });
 
   it("apply to Python, which needs no budget", async () => {
@@ -119,7 +119,9 @@ describeWithEngines("a lab's default network and pool", () => {
       seconds: 600,
       context: () => worker.log,
     });
-    const { out } = await laptop.run(`conun job map --image ${image} photos --pool lab -- wc -c`);
-    expect(out).to.contain("1 of 1").and.contain("trust in pool lab");
+    const { out, log } = await laptop.run(`conun job map --image ${image} photos --pool lab -- wc -c`);
+    expect(out + log)
+      .to.contain("1 of 1")
+      .and.contain("for pool lab");
   });
 });

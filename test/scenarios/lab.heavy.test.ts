@@ -13,6 +13,8 @@ import type { Program } from "../lib/process.ts";
 import { startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
 
+const MARKET = /\bCON\b|\b(gas|stake|chain|bond|refund)/;
+
 describeWithEngines("a lab that follows its page of the manual", () => {
   const [START, INVITE_MACHINES, INVITE_USER, JOIN, LOGIN, MAP] = documentedCommands();
   const machine = hostname().split(".")[0];
@@ -50,17 +52,51 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     forStudent = (await lab.server.run(INVITE_USER)).out;
     const login = await laptop.run(LOGIN, { input: forStudent });
     const job = await countBytes(laptop);
-    expect(job).to.contain("for pool lab").and.contain("trust in pool lab");
-    expect(job).to.contain("trusted, and no result was checked").and.not.contain("were not checked");
+    expect(job).to.contain("for pool lab").and.contain("readable by lab members");
+    expect(job).to.contain("no result, because the lab's machines are trusted").and.not.contain("were not checked");
     expect(job).to.match(/may differ .* last digits of floating-point results/);
-    const shown = [lab.validator.out, joined, login.log, login.out, job].join("\n");
+    // Rows, sentences and warnings. The other lines stand for the progress bar, and depend on the machine's speed.
+    expect(job.match(/^(.* {2}|[A-Z]|warning)/gm).length, job).to.be.at.most(10);
+    const shown = [lab.validator.out, lab.validator.log, joined, login.log, login.out, job].join("\n");
+    expect(shown).not.to.match(MARKET);
     expect(shown).not.to.match(/\b(wallet|gas|stake|password|USD|pool 1|0x[\da-f]{40})\b/i);
+  });
+
+  it("speaks of machines and thread-hours, and of CON and the chain only with --verbose", async () => {
+    const said = async (computer, line) => {
+      const command = computer.start(line, { input: "1" });
+      await command.ended;
+      const text = command.log + command.out;
+      expect(text, line).not.to.match(MARKET);
+      return text;
+    };
+    const finished = async () => /^0x\w+(?= .* done )/m.exec(await said(laptop, "conun job list"))?.[0];
+    const job = await until("the first job is done", finished);
+    const desktop = lab.computer("desktop");
+    for (const [computer, line, plain, detail] of [
+      [laptop, `conun job describe ${job}`, /used +less than 0.01 thread-hours/, /funded +[\d.]+ CON/],
+      [laptop, `conun job explain ${job} 0`, `${machine} took the task`, /time +gas +transaction/],
+      [desktop, "conun-worker status", /containers +on/, /stake +.* CON/],
+    ]) {
+      expect(await said(computer, line)).to.match(new RegExp(plain));
+      expect((await computer.run(`${line} --verbose`)).out).to.match(detail);
+    }
+    expect(await said(desktop, "conun-worker why")).to.match(/held back|not worked on/);
+    expect(await said(desktop, "conun-worker pause 1s")).to.contain("Tasks are paused");
+    const described = JSON.parse((await laptop.run(`conun job describe ${job} --output json`)).out);
+    expect(described).to.include.keys("funded", "spent", "guarantee");
+
+    await lab.server.run("conun network quota student --compute 0.02h");
+    const refusal = await said(laptop, `conun job map --image ${image} --lines - -- cat`);
+    expect(refusal).to.match(/QUOTA_EXCEEDED: This needs [\d.]+ thread-hours, .* quota of 0.02 thread-hours/);
+    await lab.server.run("conun network quota student --compute 5000h");
+    expect(await said(laptop, "conun network usage")).to.match(/student +active +1 +[\d,]+ of 5,000 /);
   });
 
   it("serves the administrator on the server without an invitation, and can be started again", async () => {
     const again = await lab.server.run(START);
     expect(again.out).to.contain("already running").and.not.contain("/invite/");
-    expect(await countBytes(lab.server, "--private")).to.contain(`you and the workers of ${machine}`);
+    expect(await countBytes(lab.server, "--private")).to.contain(`only you and ${machine} can read it`);
     const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
     expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
   });
@@ -89,7 +125,11 @@ describeWithEngines("a lab that follows its page of the manual", () => {
 
   it("runs the dependent calls of a Python executor in one task stream", async () => {
     const args = ["-m", "unittest", "discover", at("python/tests"), "network_lab.py"];
-    expect((await succeeded(startPython(laptop, laptop.folder, args))).log).to.contain("Ran 1 test");
+    const { log } = await succeeded(startPython(laptop, laptop.folder, args));
+    expect(log).to.contain("Ran 1 test");
+    expect(log)
+      .to.match(/conun: 9 results .*, using .* thread-hours/)
+      .and.not.match(MARKET);
   });
 
   it("keeps a user's key, and knows the pool by its name", async () => {
@@ -106,14 +146,16 @@ describeWithEngines("a lab that follows its page of the manual", () => {
 
   it("lets the administrator drain a machine and stop a user's job, whose command says so", async () => {
     const waiting = laptop.start(`conun job map --image ${image} --lines - -- sleep 3000`, { input: "1" });
-    const job = await until("the job", () => /job (0x[\da-f]{64})/.exec(waiting.log)?.[1]);
+    const job = await until("the job", () => /job (0x[\da-f]{8})/.exec(waiting.log)?.[1]);
     await until("its lease", async () => (await laptop.run(`conun job explain ${job} 0`)).out.includes("leased by"));
     await lab.server.run(`conun network drain ${machine}`);
     const stopped = await lab.server.run(`conun job cancel ${job} --yes --output json`);
     expect(JSON.parse(stopped.out)).to.include({ user: "student", unstopped: 0 });
     expect(await waiting.ended).not.to.equal(0);
     expect(waiting.log).to.contain("cancelled by the network's administrator");
-    expect((await laptop.run("conun status")).out).to.contain("draining");
+    const status = (await laptop.run("conun status")).out;
+    expect(status).to.contain("draining");
+    expect(waiting.log + status).not.to.match(MARKET);
   });
 
   it("takes a machine through its page, where refused invitations leave it able to try again", async () => {

@@ -48,7 +48,7 @@ describe("a lab with a share", function () {
     const { log } = await user.run(`${MAP} --out found ${SEARCH}`);
     expect(read("found/1.out")).to.equal("/in/b_1.fq:AC b_1\n/in/b_2.fq:AC b_2\n");
     expect(far.log).to.not.include("container image");
-    const [jobId] = /0x[0-9a-f]{64}/.exec(log);
+    const [jobId] = /(?<=^job )0x[0-9a-f]{8}/m.exec(log);
     const retry = `conun job retry ${jobId} --failed --env environment.yml --yes -- cat`;
     expect(await user.refused(retry)).to.include("cannot fill in placeholders");
   });
@@ -58,7 +58,7 @@ describe("a lab with a share", function () {
     const log = await user.refused(
       `conun job map tasks.jsonl --image ${image} --mount genomes --private --out kept --yes -- cat /no`,
     );
-    const [jobId] = /0x[0-9a-f]{64}/.exec(log);
+    const [jobId] = /(?<=^job )0x[0-9a-f]{8}/m.exec(log);
     await user.run(`conun job retry ${jobId} --failed --image ${image} --yes -- cat /mnt/genomes/ref.fa /in/x`);
     expect(read("kept/0.out")).to.equal("AC\nAC a_1\nGT\n");
   });
@@ -81,7 +81,7 @@ describe("a lab with a share", function () {
       await until("the profile changes", () => published() > before);
     };
     await move(share, `${share}-away`);
-    expect(await user.refused(`${MAP} ${SEARCH}`)).to.include("2 workers have no mount genomes");
+    expect(await user.refused(`${MAP} ${SEARCH}`)).to.include("2 machines have no mount genomes");
     await move(`${share}-away`, share);
   });
 

@@ -1,6 +1,6 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
-import { MAX_MACHINES, min } from "@conun/sdk/internal";
+import { MAX_MACHINES, min, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
 import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
 import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
@@ -208,9 +208,13 @@ export class ComputeQuota {
     const used = [...open.values()].reduce((sum, reserved) => sum + reserved, spent);
     const left = used < BigInt(user.compute) ? BigInt(user.compute) - used : 0n;
     if (amount <= left) return left;
-    const [needed, rest, all] = [amount, left, BigInt(user.compute)].map(formatCon);
+    const quota = BigInt(user.compute);
+    const [needed, rest, all] =
+      ledger.state.pool === undefined
+        ? [`${formatCon(amount)} CON`, formatCon(left), `${formatCon(quota)} CON`]
+        : [threadHoursText(amount, "ceil"), threadHoursFigure(left, "floor"), threadHoursText(quota)];
     throw denied(
-      `This needs ${needed} CON, but ${rest} of the compute quota of ${all} CON per ${user.per} are left. ${renewalText(period)} ${raising("--compute")}`,
+      `This needs ${needed}, but ${rest} of the compute quota of ${all} per ${user.per} are left. ${renewalText(period)} ${raising("--compute")}`,
     );
   }
 

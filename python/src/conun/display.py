@@ -33,6 +33,12 @@ def is_notebook() -> bool:
     return type(sys.stderr).__module__.startswith("ipykernel")
 
 
+def thread_hours_text(hours: float) -> str:
+    """As the command prints them."""
+    figure = "less than 0.01" if 0 < hours < 0.01 else f"{hours:.2g}" if hours < 10 else f"{hours:,.0f}"
+    return f"{figure} thread-hour{'' if figure == '1' else 's'}"
+
+
 @dataclasses.dataclass(eq=False)
 class JobProgress:
     total: int
@@ -54,6 +60,8 @@ class Totals:
     failures: int = 0
     seconds: float = 0
     spent: int = 0
+    # Only in a lab, where it is shown in place of the cost.
+    thread_hours: float | None = None
     last_job: str | None = None
     last_evidence: str = ""
     # What the checks of the least checked job rule out, behind the key by which jobs are compared.
@@ -68,8 +76,12 @@ class Totals:
         minutes, seconds = divmod(max(1, round(self.seconds)), 60)
         elapsed = f"{minutes} min {seconds} s" if minutes else f"{seconds} s"
         cost = f"about {Context(prec=4).divide(self.spent, 10**18):f} CON"
+        if self.thread_hours is not None:
+            cost = thread_hours_text(self.thread_hours)
         if self.others:
             cost += f", not counting {self.others:,} unfinished job{'' if self.others == 1 else 's'}"
+        if self.thread_hours is not None:
+            return f"{results} in {elapsed}, using {cost}"
         if self.jobs == 1:
             return f"{results} in {elapsed} for {cost}; spot checks: {self.last_evidence}"
         audits = f" Audits: {self.answered_audits} of {self.drawn_audits} answered." if self.drawn_audits else ""
@@ -197,6 +209,8 @@ class Display:
             self._totals.jobs += len(job_ids)
             self._totals.results += results
             self._totals.spent += spent
+            if "threadHours" in done:
+                self._totals.thread_hours = (self._totals.thread_hours or 0) + done["threadHours"]
             self._totals.last_job = job_ids[-1]
             self._totals.add_checks(done)
 

@@ -47,6 +47,10 @@ export interface Directory {
   readonly stopped?: readonly string[];
 }
 
+/** Whether a network is a lab: closed, and with a pool of its own machines. Its messages speak of time, not of money. */
+export const isLab = (directory: Directory | undefined): boolean =>
+  directory?.closed === true && directory.pool !== undefined;
+
 /** The validator that answered a client last. It is asked first, so that a dead one delays only one request. */
 const lastAnswered = new WeakMap<object, string>();
 

@@ -7,6 +7,7 @@ export { usableWith } from "../access/invitations.ts";
 export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
+export { threadHoursFigure, threadHoursOf, threadHoursText } from "../access/thread-hours.ts";
 export { backoffDelay } from "../backoff.ts";
 export { chainLag } from "../client/head.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";

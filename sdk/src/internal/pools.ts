@@ -17,6 +17,7 @@ export {
   type DirectoryUser,
   fetchDirectory,
   getDirectory,
+  isLab,
   userWithAccount,
 } from "../access/directory.ts";
 export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";

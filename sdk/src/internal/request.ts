@@ -22,7 +22,7 @@ export {
   parseField,
 } from "../requester/request/fields.ts";
 export { CONFLICTS } from "../requester/request/rules.ts";
-export { ADDRESS, AMOUNT, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
+export { ADDRESS, AMOUNT, COMPUTE, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
 export { commandName, defaultJobName } from "../requester/submit/job-name.ts";
 export { checksFor, confidenceOf, requireConfidence } from "../requester/verify/confidence.ts";
 

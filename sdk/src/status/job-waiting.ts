@@ -1,3 +1,5 @@
+import { isLab } from "../access/directory.ts";
+import { threadHoursText } from "../access/thread-hours.ts";
 import { getJob, getWorstCase } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
 import { formatCon } from "../protocol/amounts.ts";
@@ -25,7 +27,7 @@ export async function readBudgetReason(
   client: Client,
   state: JobState,
   signal: AbortSignal | undefined,
-  batch: bigint = cheapestWaitingBatch(state),
+  { batch = cheapestWaitingBatch(state), inHours = false }: { batch?: bigint | undefined; inHours?: boolean } = {},
 ): Promise<WaitingReason | undefined> {
   const { jobId, spec, block } = state;
   const [{ free, reserved, seed }, needed] = await Promise.all([
@@ -38,7 +40,9 @@ export async function readBudgetReason(
   const isSponsored = spec.budget === 0n && BigInt(spec.project) !== 0n;
   const lasting = isSponsored ? "unfunded" : "used-up";
   const shortage = free + reserved >= needed ? "reserved" : lasting;
-  const detail = `${conText(free, "floor")} is free, and a batch needs ${conText(needed, "ceil")}`;
+  const detail = inHours
+    ? `a batch reserves ${threadHoursText(needed, "ceil")}, and the job has ${threadHoursText(free, "floor")} free`
+    : `${conText(free, "floor")} is free, and a batch needs ${conText(needed, "ceil")}`;
   return { cause: "budget", shortage, machines: [], users: [], detail };
 }
 
@@ -57,7 +61,7 @@ export async function readWaitingReasons(
   { workers, names, batch }: Question,
   signal: AbortSignal | undefined,
 ): Promise<WaitingReason[]> {
-  const budget = await readBudgetReason(client, state, signal, batch);
+  const budget = await readBudgetReason(client, state, signal, { batch, inHours: isLab(names.directory) });
   if (budget !== undefined && budget.shortage !== "reserved") return [budget];
   const isKnown = decodeExtension(state.spec).pool !== 0 || (knowsAllWorkers(client, names) && workers.length > 0);
   const reported = isKnown ? waitingReasons(state.jobId, workers, names) : [];

@@ -1,4 +1,5 @@
 /** When a wait deserves a warning, and what to do about it. Pure. */
+import { isLab } from "../access/directory.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobState } from "../protocol/state.ts";
 import type { Names } from "./names.ts";
@@ -10,10 +11,13 @@ const PATIENCE_SECONDS = { refused: 10, unexplained: 180 } as const;
 
 type Job = Pick<JobState, "jobId" | "spec">;
 
-export function budgetAdvice({ jobId, spec }: Job, { shortage }: WaitingReason): string {
+export function budgetAdvice({ jobId, spec }: Job, { shortage }: WaitingReason, inHours = false): string {
   if (shortage === "unfunded") return `\`conun research show ${spec.project}\` lists the announced payments.`;
-  const fund = `\`conun job fund ${jobId} AMOUNT\` adds to the budget`;
+  const fund = inHours
+    ? `\`conun job fund ${jobId.slice(0, 10)} 100h\` lets it use 100 more thread-hours of your quota`
+    : `\`conun job fund ${jobId} AMOUNT\` adds to the budget`;
   if (shortage === "used-up") return `${fund}, and \`conun job cancel ${jobId}\` ends the job.`;
+  if (inHours) return `${fund}, so that more tasks run at once.`;
   return `${fund}. A larger --budget runs more batches at once, and the unspent part is refunded.`;
 }
 
@@ -24,7 +28,7 @@ export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingRea
   const allow = `conun-worker containers allow ${whom}`;
   const budget = reasons.find(({ cause }) => cause === "budget");
   return [
-    budget !== undefined && budgetAdvice({ jobId, spec }, budget),
+    budget !== undefined && budgetAdvice({ jobId, spec }, budget, isLab(directory)),
     (has("no-report") || has("declined")) && "`conun-worker why` on a machine says more.",
     pool !== 0 &&
       (has("not-allowed") || has("no-report")) &&

@@ -16,6 +16,8 @@ export interface CommandContext {
   readonly loaded: LoadedConfig;
   readonly out: Output;
   readonly yes: boolean;
+  /** Whether a lab's machine also shows stake, pay and the chain. */
+  readonly verbose?: boolean;
   /** Fires at the first ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
 }
@@ -28,15 +30,16 @@ export function addGlobalOptions(command: Command): Command {
     .option("--signer <url>", "external signer that holds the operator's key, instead of a key file")
     .option("--signer-account <address>", "the operator's account at the signer, if it has several")
     .addOption(new Option("--output <format>", "output format").choices(["text", "json"]).default("text"))
-    .option("--yes", "do not ask for confirmation");
+    .option("--yes", "do not ask for confirmation")
+    .option("--verbose", "in a lab, also show stake, pay and the chain, and print the whole log in a terminal");
 }
 
 /** For a command that must also work if the configuration is invalid. */
 export type BareContext = Omit<CommandContext, "loaded">;
 
 export function bareContextOf(command: Command, signal: AbortSignal): BareContext {
-  const { output, yes }: Record<string, unknown> = command.optsWithGlobals();
-  return { out: processOutput(output as OutputFormat), yes: yes === true, signal };
+  const { output, yes, verbose }: Record<string, unknown> = command.optsWithGlobals();
+  return { out: processOutput(output as OutputFormat), yes: yes === true, verbose: verbose === true, signal };
 }
 
 export function contextOf(command: Command, signal: AbortSignal): CommandContext {

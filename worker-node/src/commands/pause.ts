@@ -4,6 +4,7 @@ import { endPause, pauseEnd, setPause } from "../idle/pause.ts";
 import { clearFault, faultHold, REPAIR, readFault } from "../runtime/self-test/fault.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import type { CommandContext } from "./context.ts";
+import { speaksOfLab } from "./lab-shown.ts";
 import { seatText } from "./seat-shown.ts";
 import { localState } from "./status.ts";
 
@@ -15,12 +16,13 @@ export async function pauseCommand(context: CommandContext, words: readonly stri
   const time = words.join(" ");
   const until = time === "" ? undefined : Date.now() + secondsOf(time) * 1000;
   await setPause(loaded.stateDir, { until });
-  const { running, seat } = await localState(context);
+  const { running, seat, status } = await localState(context);
   const who = running ? "Tasks are paused" : "The worker is not running; when it starts, tasks are paused";
+  const duties = speaksOfLab(context, status) ? "" : " On-chain obligations are still met.";
   const isSeat = !running && seat !== undefined;
   out.result(
     { paused: true, until, running, seat },
-    isSeat ? seatText(seat, loaded.stateDir) : `${who} ${pauseEnd({ until })}. On-chain obligations are still met.`,
+    isSeat ? seatText(seat, loaded.stateDir) : `${who} ${pauseEnd({ until })}.${duties}`,
   );
 }
 

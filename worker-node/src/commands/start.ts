@@ -1,5 +1,6 @@
 import { homedir } from "node:os";
 import { untilAborted } from "@conun/cli-kit";
+import { isLabNetwork } from "@conun/cli-kit/internal";
 import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { ConunError } from "@conun/sdk";
 import { isMemberAddress, type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
@@ -11,6 +12,7 @@ import { readJoinCode } from "../fleet/join-code.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { launchdLog } from "../installation/service/launchd.ts";
 import { rotateLog } from "../installation/service/log-rotation.ts";
+import { labLines } from "../lab-log.ts";
 import { createLog } from "../log.ts";
 import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";
@@ -25,6 +27,7 @@ import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
 import { CODE_HINT, joinText } from "./fleet-shown.ts";
 import { givenCode } from "./given-code.ts";
+import { speaksOfLab } from "./lab-shown.ts";
 import { showNewcomer } from "./newcomer.ts";
 import { hasOperator, unlockOperator } from "./operator.ts";
 
@@ -63,10 +66,12 @@ export async function watchCommand(context: CommandContext): Promise<void> {
 }
 
 /** Whatever keeps a worker from running, whoever mends it has to know how long there is for that. */
-function failedWith({ loaded, out }: CommandContext, error: unknown): never {
+function failedWith(context: CommandContext, error: unknown): never {
+  const { loaded, out } = context;
   const goesOn = error instanceof ConunError && ["WORKER_LOCKED", "HUB_REPLACED"].includes(error.code);
   const status = goesOn ? undefined : readStatus(loaded.stateDir);
-  for (const sentence of status === undefined ? [] : leftOpen(status)) out.note(`${sentence}.`);
+  for (const sentence of status === undefined || speaksOfLab(context, status) ? [] : leftOpen(status))
+    out.note(`${sentence}.`);
   throw error;
 }
 
@@ -85,19 +90,31 @@ async function runWorker(context: CommandContext, role: Role): Promise<void> {
   await useFastCurve();
   const operator = await unlockOperator(loaded, deployment.chainId, signing.signal);
   graceMs = role.drainSeconds * 1000;
-  const log = createLog(loaded.config.log.level);
+  const { level } = loaded.config.log;
+  const isRead = context.out.live && !context.verbose && level !== "debug" && level !== "trace";
+  const isPlain = isRead && (await isLabNetwork(network, signal));
+  const log = createLog(level, isPlain ? labLines() : undefined);
   if (loaded.strangers.length > 0) log.warn({ variables: loaded.strangers }, "ignoring unknown CONUN_* variables");
   spareMemory(signal);
-  let next = await serve(context, role, { network, operator, log, isFirst: true });
+  let next = await serve(context, role, { network, operator, log, isPlain, isFirst: true });
   while (next !== undefined && !signal.aborted)
-    next = await serve(context, role, { network: next, operator, log, isFirst: false });
+    next = await serve(context, role, { network: next, operator, log, isPlain, isFirst: false });
+}
+
+interface Session {
+  readonly network: NetworkDefinition;
+  readonly operator: Signer;
+  readonly log: Logger;
+  /** Whether a person watches a lab's machine. */
+  readonly isPlain: boolean;
+  readonly isFirst: boolean;
 }
 
 /** Runs a worker in one market. @returns The network after an upgrade, if the worker has left its market. */
 async function serve(
   context: CommandContext,
   { works, watches, drainSeconds }: Role,
-  { network, operator, log, isFirst }: { network: NetworkDefinition; operator: Signer; log: Logger; isFirst: boolean },
+  { network, operator, log, isPlain, isFirst }: Session,
 ): Promise<NetworkDefinition | undefined> {
   const { loaded, out, signal } = context;
   const { name, rpc, deployment, members } = network;
@@ -148,7 +165,9 @@ async function serve(
     }));
   const { joinCode } = worker;
   const what = [
-    `The ${works ? "worker" : "watcher"} ${worker.operator} runs.`,
+    isPlain
+      ? "The worker runs. Press Ctrl-C to stop it."
+      : `The ${works ? "worker" : "watcher"} ${worker.operator} runs.`,
     // What a service prints ends in a log.
     ...(joinCode === undefined ? [] : [process.stdout.isTTY ? joinText(joinCode) : CODE_HINT]),
     ...(works && loaded.config.public?.enabled
@@ -163,7 +182,7 @@ async function serve(
     );
   const poor = watches ? poorWatcher(worker.status()) : undefined;
   if (poor !== undefined) out.note(poor);
-  const blind = works ? cannotTell(worker.status().profit) : undefined;
+  const blind = works && !isPlain ? cannotTell(worker.status().profit) : undefined;
   if (blind !== undefined) out.note(`${blind.what} ${blind.todo}`);
   const hasStake = worker.status().account.allottedUnits !== "0";
   if (isFirst && works && !hasStake && out.format === "text") void showNewcomer(context);
@@ -181,7 +200,8 @@ async function serve(
   await page?.stop();
   const isHungUp = signal.reason?.signal === "SIGHUP";
   await worker.drain(isHungUp ? Math.min(drainSeconds, HANG_UP_SECONDS) : drainSeconds);
-  if (out.live && !isHungUp) out.note(`Stopped; ${leftOpen(worker.status())[0] ?? SAFE_TO_SWITCH_OFF}.`);
+  if (out.live && !isHungUp)
+    out.note(isPlain ? "Stopped." : `Stopped; ${leftOpen(worker.status())[0] ?? SAFE_TO_SWITCH_OFF}.`);
   log.info("stopped");
   return undefined;
 }

@@ -1,4 +1,4 @@
-import { duration, pairs, roughCon } from "@conun/cli-kit";
+import { duration, pairs, type Row, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
 import { someNames } from "@conun/sdk/internal/status";
 import { exposureText } from "../cli/exposure.ts";
@@ -19,6 +19,7 @@ import { readMembership } from "../store/shared/membership.ts";
 import { mapExposure } from "../strategy/exposure.ts";
 import type { CommandContext } from "./context.ts";
 import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dispute-rows.ts";
+import { labObstacles, labSwitchOffText, speaksOfLab } from "./lab-shown.ts";
 import { nodeText } from "./node-shown.ts";
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
 import { seatText } from "./seat-shown.ts";
@@ -72,10 +73,12 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   const absence = operator === undefined ? undefined : absenceOf(state);
   const join = `conun-worker join ${node?.terms.url}${node?.always ? " --always" : ""}`;
   const restart = (): string => (ownService(loaded) === undefined ? join : "conun-worker service start");
+  const isLab = speaksOfLab(context, state.status);
+  const absent = absence === undefined ? [] : isLab ? labObstacles([absence]) : [absence];
   const parts = [
-    ...(absence === undefined ? [] : [`${absence.what}\n  -> ${absence.todo}`]),
+    ...absent.map(({ what, todo }) => `${what}\n  -> ${todo}`),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
-    ...(operator === undefined ? [] : [statusText(state)]),
+    ...(operator === undefined ? [] : [statusText(state, isLab)]),
     ...(node && !seat ? [`The public node is not running. Start it with: ${restart()}`] : []),
     ...(node === undefined ? [] : [nodeText(node)]),
   ];
@@ -101,9 +104,9 @@ function jobsText({ jobsInHand = [] }: WorkerStatus): string | undefined {
   );
 }
 
-function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {
-  const head: [string, string][] = [
-    ["operator", operator ?? "none"],
+function statusText({ running, pid, operator, status, stuck, active }: LocalState, isLab: boolean): string {
+  const head: Row[] = [
+    ["operator", isLab ? undefined : (operator ?? "none")],
     [
       "worker",
       running ? `runs (process ${pid ?? "unknown"}${stuck ? ", but has not reported recently" : ""})` : "does not run",
@@ -119,8 +122,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
   const unopened = unopenedText(status);
   const ago = `${duration((Date.now() - status.updatedAt) / 1000)} ago`;
   const ended = status.state === "stopped" ? `stopped ${ago}` : `exited unexpectedly ${ago}`;
-  return pairs([
-    ...head,
+  const stateRows: Row[] = [
     [
       "state",
       running
@@ -128,15 +130,34 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
         : `${ended}; the values below are from that time`,
     ],
     ["new work", running && status.finishing ? "none, until `conun-worker resume` or the next start" : undefined],
-    ["owner", status.owner ?? "none: not authorised yet"],
-    ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
-    ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
+  ];
+  const workRows: Row[] = [
     ["tasks", running ? run && runText(run) : undefined],
     ["jobs", running ? jobsText(status) : undefined],
     ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
     ["containers", running ? status.containers && containersText(status.containers) : undefined],
+  ];
+  const batches: Row = ["batches", working.length === 0 ? "none in progress" : working.join(", ")];
+  if (isLab) {
+    return pairs([
+      ...head,
+      ...stateRows,
+      ["server", running && chain.error !== undefined ? "does not answer; see conun-worker why" : undefined],
+      ...workRows,
+      batches,
+      ["switching off", running && !stuck ? labSwitchOffText(status) : undefined],
+      ...wrongRows(status),
+    ]);
+  }
+  return pairs([
+    ...head,
+    ...stateRows,
+    ["owner", status.owner ?? "none: not authorised yet"],
+    ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
+    ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
+    ...workRows,
     ["price", running && status.works ? status.profit && takesText(status.profit) : undefined],
-    ["batches", working.length === 0 ? "none in progress" : working.join(", ")],
+    batches,
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],
     [
       "stake",

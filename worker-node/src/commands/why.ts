@@ -23,6 +23,7 @@ import { countsCosts, loadOf, reckonFewest } from "../strategy/reckoning.ts";
 import { type RefusalReason, refuse } from "../strategy/refusal.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { insteadOfNewKey } from "./key-advice.ts";
+import { labObstacles, labRefusal, speaksOfLab } from "./lab-shown.ts";
 import { seatText } from "./seat-shown.ts";
 import { absenceOf, type LocalState, localState } from "./status.ts";
 
@@ -63,6 +64,8 @@ export async function whyCommand(context: CommandContext): Promise<void> {
   const pay = payOf(state);
   if (watches) obstacles.push(WATCHES);
   const value = { running: state.running, live, obstacles, refusals, pay, profit, status: state.status };
+  if (speaksOfLab(context, state.status))
+    return context.out.result(value, labText(labObstacles(obstacles), refusals.map(labRefusal)));
   const late = state.status && ranOut(state.status, Date.now() / 1000 - LATELY);
   const waits = profit?.waits === undefined ? "" : `The worker ${waitsText(profit.waits)}.\n\n`;
   const text = waits + whyText(obstacles, refusals, pay, live);
@@ -188,12 +191,19 @@ function headingOf({ code }: Obstacle): string {
   return ["endpoint-logs", "no-prices", "containers-unavailable"].includes(code) ? "Warnings:" : "Blocking all work:";
 }
 
+const obstacleTexts = (obstacles: readonly Obstacle[]): string[] =>
+  [...Map.groupBy(obstacles, headingOf)].map(([heading, some]) =>
+    [heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"),
+  );
+
+function labText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[]): string {
+  const refused = ["Jobs and batches that are not worked on:", ...refusals.map(refusalText)].join("\n");
+  const parts = [...obstacleTexts(obstacles), ...(refusals.length === 0 ? [] : [refused])];
+  return parts.join("\n\n") || "No job is held back: none is waiting, or all are worked on.";
+}
+
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
-  const parts: string[] = [];
-  const headed = Map.groupBy(obstacles, headingOf);
-  for (const [heading, some] of headed) {
-    parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));
-  }
+  const parts = obstacleTexts(obstacles);
   const from = live ? "as the worker sees it now" : "based on the chain alone; a running worker knows more";
   if (refusals.length === 0 && obstacles.length === 0)
     parts.push("No job is held back: there is none on the market, or all are worked on.");

@@ -14,7 +14,7 @@ import { repostOptions } from "./reposts.ts";
 import { waitFor } from "./results/collect.ts";
 import { disputedFailure } from "./results/guarantee.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
-import { fileWarning, progressEvents, tell, tellResult } from "./stream-events.ts";
+import { fileWarning, progressEvents, tell, tellResult, usageFields } from "./stream-events.ts";
 import type { Reader } from "./stream-reader.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { showRun } from "./track/run.ts";
@@ -118,6 +118,7 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
     checked: total?.checked,
     evidence: total && evidenceText(total),
     ...(total && assuranceFields(total)),
+    ...usageFields(context, engine.cost.spent),
   });
   return true;
 }

@@ -3,7 +3,7 @@ import { CONFLICTS, FIELD_NAMES, FIELDS, type FieldName, flagOf, type ValueType 
 import { type Command, InvalidArgumentError, Option } from "commander";
 
 const HELP: Record<FieldName, readonly [description: string, placeholder?: string]> = {
-  budget: ["maximum cost of the job, in CON (default: the suggested budget)", "con"],
+  budget: ["maximum cost of the job, in CON or in thread-hours such as 50h (default: the suggested budget)", "con"],
   resolver: [
     "how results are verified: votes (quorum job), proofs (optimistic job with fraud proofs), or a dispute resolver's address (default: proofs, if they support the tasks)",
     "who",

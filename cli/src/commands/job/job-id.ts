@@ -2,6 +2,7 @@ import { failure, type Job, type JobId, type PostedJob, sameAddress } from "@con
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { COMMAND } from "../../name.ts";
 import { doing } from "../../output/activity.ts";
 import { argumentText } from "../../output/words.ts";
@@ -21,7 +22,7 @@ export const shortId = (id: string): string => id.slice(0, 10);
  */
 export function attachJob(context: Context, conun: Conun, text: string): Promise<Job> {
   const { out, signal } = context;
-  return doing(out, "looking for the job on the chain", false, async () => {
+  return doing(out, `looking for the job${wordsFor(context).isLab ? "" : " on the chain"}`, false, async () => {
     const { jobId, fromBlock } = await meantJob(context, conun, text);
     return conun.attach(jobId, { fromBlock, signal });
   });

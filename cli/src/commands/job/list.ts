@@ -1,9 +1,11 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
 import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
+import { threadHoursFigure } from "@conun/sdk/internal";
 import { readNames } from "@conun/sdk/internal/status";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { type Columns, count, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
@@ -47,15 +49,16 @@ export async function listCommand(
       );
   }
   signal.throwIfAborted();
+  const { isLab } = wordsFor(context);
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
-  const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined });
+  const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined, isLab });
   context.out.result(
     {
       ok: true,
       ...withoutCursor(told),
       jobs: jobs.map(({ id: jobId, funded: budget, ...job }) => ({ jobId, budget, ...job })),
     },
-    `${list}\n\nFrom ${describeSource(told)}${older}`,
+    `${list}${isLab ? "" : `\n\nFrom ${describeSource(told)}`}${older}`,
   );
 }
 
@@ -121,6 +124,9 @@ const COLUMNS: Columns<ListedJob> = {
   spent: ({ spent }) => amountText(spent),
 };
 
+const { batches: _batches, budget: _budget, spent: _spent, ...PLAIN_COLUMNS } = COLUMNS;
+const LAB_COLUMNS: Columns<ListedJob> = { ...PLAIN_COLUMNS, "thread-hours": ({ spent }) => threadHoursFigure(spent) };
+
 const CLOSED = "closed: cancelled, or finished by computing the remaining batches on the requester's machine";
 
 /** A millionth of a CON: smaller amounts are too wide for a column. */
@@ -129,7 +135,11 @@ const LEAST = 10n ** 12n;
 const amountText = (wei: bigint): string => (wei > 0n && wei < LEAST ? `<${roughCon(LEAST)}` : roughCon(wei));
 
 /** A row for each job, and below it what is too long for a column, and the jobs that belong to it. */
-export function describeJobs(all: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {
+export function describeJobs(
+  all: readonly ListedJob[],
+  { requesters, isLab = false }: { readonly requesters: boolean; readonly isLab?: boolean },
+): string {
+  const columns = isLab ? LAB_COLUMNS : COLUMNS;
   const ids = new Set(all.map(({ id }) => id));
   const isNested = ({ parent }: ListedJob): boolean => parent !== undefined && ids.has(parent);
   const withChildren = (one: ListedJob): ListedJob[] => [
@@ -139,17 +149,19 @@ export function describeJobs(all: readonly ListedJob[], { requesters }: { readon
   const jobs = all.filter((one) => !isNested(one)).flatMap(withChildren);
   const job = (one: ListedJob): string => `${isNested(one) ? GAP : ""}${shortId(one.id)}`;
   const taken = Math.max(
-    ...table(jobs, { job, ...COLUMNS })
+    ...table(jobs, { job, ...columns })
       .split("\n")
       .map((line) => line.length),
   );
   const room = WIDTH - taken - GAP.length;
   const shown = (one: ListedJob): string => fitted(one.role ?? one.name ?? one.program ?? "unknown", room);
-  const [titles, ...rows] = table(jobs, { job, name: shown, ...COLUMNS }).split("\n");
+  const [titles, ...rows] = table(jobs, { job, name: shown, ...columns }).split("\n");
   const notesOf = ({ name, requester, user = requester, guarantee, parent, streamJobs }: ListedJob): string[] => [
     ...(streamJobs === undefined ? [] : [`${GAP}a task stream of ${count(streamJobs, "job")}`]),
     ...(parent === undefined ? [] : [`${GAP}belongs to ${shortId(parent)}`]),
-    ...(guarantee === undefined ? [] : [`${GAP}${guarantee.summary}`]),
+    ...(guarantee === undefined || (isLab && !guarantee.isPrivate)
+      ? []
+      : [`${GAP}${isLab ? "private" : guarantee.summary}`]),
     ...(name === undefined || fitted(name, room) === fitted(name, WIDTH)
       ? []
       : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),

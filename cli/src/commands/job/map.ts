@@ -6,6 +6,8 @@ import type { Conun } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
+import { usedText } from "../../lab/summary.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
@@ -25,7 +27,6 @@ import { estimateTold, withoutOutputs } from "./plan/budget.ts";
 import { describeEstimate } from "./plan/confirm.ts";
 import { NOT_POSTED, type OwnResult, ownName } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
-import { readerOf } from "./plan/plan-lines.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
 import { hasRecord } from "./record/folder-record.ts";
@@ -103,7 +104,7 @@ export async function mapCommand(
     const order = { ...posted, options, table: options.join, takeOwn, mayPostEarly: options.wait, onTrial, onSending };
     const job = await postJob(context, conun, order, bar).catch(failed);
     if (job === undefined) return;
-    context.out.note(`job ${job.id}`);
+    context.out.note(`job ${wordsFor(context).job(job.id)}`);
     // Without --yes, the time before the posting includes the wait for an answer.
     const since = context.yes ? started : performance.now();
     await assignment.assign(job.id);
@@ -118,7 +119,7 @@ export async function mapCommand(
     await rememberComparison(job.id, options);
     const guarantee = await job.guarantee(context).catch(() => undefined);
     const into = plan?.out === undefined ? "" : ` --out ${argumentText(plan.out)}`;
-    const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}${into}`;
+    const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${wordsFor(context).job(job.id)}${into}`;
     context.out.result({ ok: true, jobId: job.id, detached: true, guarantee, reused: posted.reused }, text);
     // A folder waits for the job, so the same command resumes it.
     if (plan?.out === undefined) await forgetJob(job.id);
@@ -186,19 +187,22 @@ export async function runCommand(context: Context, program: string, given: RunCo
     throw postingFailed(context, conun, error);
   });
   if (job === undefined) return;
-  context.out.note(`job ${job.id}`);
+  context.out.note(`job ${wordsFor(context).job(job.id)}`);
   await updateRecord(job.id, { program: programName(program, options) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const summary = await settleOne(context, conun, job, options, show);
   const { result, settled, guarantee, verdicts, checked, assurance, audits } = summary;
   const disputed = disputedFailure(job.id, { verdicts }, out);
   const { spent, refunded } = settled ?? {};
+  const words = wordsFor(context);
   if (isJson) {
     const { text: _text, stored: _stored, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
     const logged = summary.logged && (await loggedIn(job.id, summary));
     const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked, assurance, audits };
     context.out.result({ ok, jobId: job.id, ...shown, logged, ...checks, spent, refunded }, "");
+  } else if (words.isLab) {
+    context.out.note(`${words.ending(outcome(result))}, used ${usedText(summary)}`);
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     const work =
@@ -210,7 +214,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
     context.out.note(assuranceText(summary));
   }
   if (disputed !== undefined) throw disputed;
-  requireAllOk([result], { jobId: job.id });
+  requireAllOk([result], { jobId: job.id }, words);
 }
 
 /** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */
@@ -259,6 +263,6 @@ export async function estimateCommand(
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
     const { isDeterministic, stepsPerSecond } = staged.traits;
     const shown = { ...estimate, confidence: options.confidence, isDeterministic, stepsPerSecond };
-    context.out.result(value, await describeEstimate(shown, conun.client, readerOf(context), prices, long));
+    context.out.result(value, await describeEstimate(context, shown, conun.client, prices, long));
   });
 }

@@ -1,6 +1,6 @@
 import { whole } from "@conun/cli-kit";
 import type { Address, EstimateOptions, JobSpec } from "@conun/sdk";
-import { ADDRESS, AMOUNT, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
+import { ADDRESS, AMOUNT, COMPUTE, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
 import { sameSettings } from "@conun/sdk/node";
 import { type Command, Option } from "commander";
 import type { CompareOptions } from "./containers/options.ts";
@@ -76,6 +76,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
 export const addressIn = parserOf(ADDRESS);
 /** An amount of CON, in wei. */
 export const amount = parserOf(AMOUNT);
+export const compute = parserOf(COMPUTE);
 export const big = parserOf(STEPS);
 
 export const addresses = (text: string, before: readonly Address[] = []): readonly Address[] => [

@@ -10,6 +10,7 @@ import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
 import type { SourceOptions } from "../program/source.ts";
@@ -80,7 +81,7 @@ export async function retryCommand(
     const order = { program, inputs, name, options: chosen, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
-    context.out.note(`job ${again.id}`);
+    context.out.note(`job ${wordsFor(context).job(again.id)}`);
     await updateRecord(again.id, {
       program: mended === undefined ? record.program : programName(mended, asked),
       programIdentity:

@@ -1,9 +1,12 @@
 /** The lines of JSON that a command with `--stream` writes. */
+
 import type { JobId, TaskResult } from "@conun/sdk";
+import { threadHoursOf } from "@conun/sdk/internal";
 import type { StreamResult } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { toJson } from "../../output/output.ts";
 import type { ProgressBar } from "../../output/progress.ts";
 import { getCommandText } from "./job-id.ts";
@@ -35,6 +38,10 @@ export function resultFields(
 /** That nobody reads any more is heard by `watchReader`. */
 export const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
   out.raw(Buffer.from(`${toJson(event)}\n`)).catch(() => undefined);
+
+/** The field of a `done` event by which its reader knows to speak of a lab. @param spent Wei. */
+export const usageFields = (context: Context, spent: bigint): { readonly threadHours?: number } =>
+  wordsFor(context).isLab ? { threadHours: threadHoursOf(spent) } : {};
 
 export async function tellResult(context: Context, result: StreamResult): Promise<void> {
   const output = await outputFields(result, (event) => tell(context, event), context.signal);

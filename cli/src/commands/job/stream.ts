@@ -27,7 +27,7 @@ import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
-import { fileWarning, progressEvents, resultFields, tell, tellResult } from "./stream-events.ts";
+import { fileWarning, progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
 import { base64Of } from "./stream-output.ts";
 import { watchReader } from "./stream-reader.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -186,6 +186,7 @@ export async function tellResults(
     forgeries,
     evidence: evidenceText(summary),
     ...assuranceFields(summary),
+    ...usageFields(context, spent),
   });
 }
 

@@ -9,9 +9,12 @@ import { guard } from "../../local/guard.ts";
 /** It builds the subgraph first, and reads all history at each start: blocks and jobs come before that. */
 const NICE = 15;
 
-/** Runs the subgraph of a checkout for a member. No package brings graph-node along. */
+/** No package brings graph-node along. */
+export const canIndex: boolean = import.meta.url.endsWith(".ts");
+
+/** Runs the subgraph of a checkout for a member. */
 export const startIndex: StartIndex = async (place, signal) => {
-  if (!import.meta.url.endsWith(".ts")) throw new Error("it runs from a clone of the repository only.");
+  if (!canIndex) throw new Error("it runs from a clone of the repository only.");
   const script = fileURLToPath(new URL("../../../../scripts/start.ts", import.meta.url));
   const args = ["--conditions=conun-source", script, "subgraph", "subgraph/node/serve.ts", JSON.stringify(place)];
   const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "ignore"], detached: true });

@@ -15,6 +15,7 @@ import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { primesPath } from "../../installed.ts";
+import { noteLab, wordsFor } from "../../lab/words.ts";
 import { serveEngine } from "../../local/engines.ts";
 import { guard } from "../../local/guard.ts";
 import { startTogether } from "../../local/together.ts";
@@ -24,7 +25,7 @@ import { argumentText, pathText } from "../../output/words.ts";
 import { closedFolder } from "./closed/folder.ts";
 import { type ClosedSetup, setUpClosed } from "./closed/set-up.ts";
 import { requireEngines } from "./engines.ts";
-import { startIndex } from "./index-process.ts";
+import { canIndex, startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
 import { startService } from "./service/install.ts";
 import { reportStage } from "./service/ready.ts";
@@ -115,7 +116,11 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
     `  ${COMMAND} network status`,
   ];
-  const text = [...lines, "", "Press Ctrl-C to stop; the next start resumes the chain."];
+  const text = [
+    ...lines,
+    "",
+    `Press Ctrl-C to stop; the next start resumes the ${setup === undefined ? "chain" : "lab"}.`,
+  ];
   out.result({ ok: true, name, network, deployment, members: rows, workers, ...setup?.value }, text.join("\n"));
 }
 
@@ -154,12 +159,17 @@ export async function startCommand(context: Context, path: string | undefined, o
   await using stage = new AsyncDisposableStack();
   stage.defer(() => void (signal.aborted && out.note("stopped")));
   try {
-    out.note(`starting ${folders.map(({ settings }) => settings.name).join(", ")}: geth, CometBFT, storage, web app`);
+    noteLab(context, options.closed === true || folders[0].genesis.closed === true);
+    const { isLab } = wordsFor(context);
+    // A lab has no use for the note that an installed release has no index.
+    const hasIndex = options.index && (canIndex || !isLab);
+    const parts = isLab ? "" : ": geth, CometBFT, storage, web app";
+    out.note(`starting ${folders.map(({ settings }) => settings.name).join(", ")}${parts}`);
     const start = (some: readonly MemberFolder[]): Promise<readonly Member[]> => {
       const starts = some.map((folder) => (signal: AbortSignal) => {
         const logger = loggerOf(context, folder.settings.name);
         // One index is enough for a machine.
-        const index = options.index && folder === folders[0] ? startIndex : undefined;
+        const index = hasIndex && folder === folders[0] ? startIndex : undefined;
         return startMember({ folder, engines, guard, appRoute: serveEngine, startIndex: index, logger, signal });
       });
       return startTogether(stage, signal, starts);

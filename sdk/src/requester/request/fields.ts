@@ -1,6 +1,7 @@
 /** The schema of a job request. The CLI's flags, pipeline keys, Python's options and the web app's settings derive from it. */
 import {
   AMOUNT,
+  COMPUTE,
   CONFIDENCE,
   FILE_PATTERNS,
   integer,
@@ -28,7 +29,7 @@ const TIMEOUT = integer(1, 30 * DAY);
 const MEBIBYTES = integer(1, 2 ** 24);
 
 export const FIELDS = {
-  budget: AMOUNT,
+  budget: COMPUTE,
   resolver: RESOLVER,
   votes: SWITCH,
   replicas: integer(1, 15),

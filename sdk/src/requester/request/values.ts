@@ -1,4 +1,5 @@
 /** The types of a request's values, and how each is read from text. */
+import { weiOfThreadHours } from "../../access/thread-hours.ts";
 import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
 import { MODEL_NAME } from "../../runtimes/model-name.ts";
@@ -40,6 +41,13 @@ export const AMOUNT: ValueType<bigint> = {
   kind: "amount",
   expected: "an amount of CON such as 12.5",
   parse: (text) => unlessInvalid(() => con(text)),
+};
+
+/** In wei. Thread-hours have the unit `h`. */
+export const COMPUTE: ValueType<bigint> = {
+  kind: "amount",
+  expected: `${AMOUNT.expected}, or thread-hours such as 50h`,
+  parse: (text) => (text.endsWith("h") ? unlessInvalid(() => weiOfThreadHours(text.slice(0, -1))) : AMOUNT.parse(text)),
 };
 
 export const STEPS: ValueType<bigint> = {

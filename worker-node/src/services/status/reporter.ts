@@ -1,5 +1,6 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
+import { isLab } from "@conun/sdk/internal/pools";
 import { shortLine } from "@conun/sdk/internal/status";
 import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
@@ -38,6 +39,7 @@ export class Reporter
       | "config"
       | "costs"
       | "dataDir"
+      | "directory"
       | "drafts"
       | "follower"
       | "gate"
@@ -124,6 +126,7 @@ export class Reporter
       state: this.state,
       works,
       finishing: this.parts.windDown.isFinishing || undefined,
+      isLab: isLab(this.parts.directory.current) || undefined,
       startedAt,
       updatedAt: Date.now(),
       operator: account.operator,

@@ -2,6 +2,7 @@ import {
   checkBalance,
   type Estimate,
   type EstimateOptions,
+  guaranteeOf,
   type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
@@ -14,8 +15,9 @@ import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
-import { aboutCon } from "../../../output/money.ts";
-import { conText, pairs } from "../../../output/output.ts";
+import { labPlan } from "../../../lab/plan.ts";
+import { wordsFor } from "../../../lab/words.ts";
+import { pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
@@ -90,6 +92,7 @@ export async function agreeOnBudget(
   { taskCount, reused, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
+  const words = wordsFor(context);
   const { isDeterministic, stepsPerSecond } = program.traits;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
@@ -105,10 +108,11 @@ export async function agreeOnBudget(
     // Python's executor always allows failures. Without `trial`, each of its calls would be a batch.
     trial: options.allowFailures !== true || (options.stream === true && options.native === true),
     trialMayFail: mayFail,
-    onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined), "status"),
+    onTrialAwaited: (needed) =>
+      context.out.note(describeTrialWait(needed, options.budget !== undefined, words), "status"),
     onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");
-      context.out.note(describeTrialEnd(measured, expected), "plan");
+      context.out.note(describeTrialEnd(measured, expected, words), "plan");
       warn(describeFailures(measured));
       warnOfResults(measured);
       warn(describeSlowness(measured));
@@ -143,13 +147,20 @@ export async function agreeOnBudget(
         };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs([...timeRows(plan), ...confidenceRows(plan)]) : short(plan, budget);
-        const trusted = poolPlan({ ...prepared, ...plan }, await readNames(client, context.signal), budget, ...money());
-        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual, "plan");
+        const names = await readNames(client, context.signal);
+        const trusted = poolPlan({ ...prepared, ...plan }, names, budget, ...money());
+        const long = trusted === undefined ? await longPlan(context, conun, plan, budget, options) : undefined;
+        const whole = {
+          ...prepared,
+          ...plan,
+          guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
+        };
+        context.out.note(long ?? (words.isLab ? labPlan(whole, names) : (trusted ?? usual)), "plan");
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
         if (trusted === undefined) warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
-        warn(describeShortfall(spec, cost, measured));
+        warn(describeShortfall(spec, cost, measured, words));
       },
     };
   }
@@ -161,19 +172,21 @@ export async function agreeOnBudget(
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
   const shown = { ...estimate, check: options.check, confidence: options.confidence, isDeterministic, stepsPerSecond };
-  const trusted = poolPlan(shown, await readNames(client, context.signal), budget, ...money());
+  const names = await readNames(client, context.signal);
+  const trusted = poolPlan(shown, names, budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
-  const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
+  const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured, words);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {
     warn(shortfall);
-    const text = await describeEstimate(shown, client, readerOf(context), undefined, long);
+    const text = await describeEstimate(context, shown, client, undefined, long);
     const value = { ok: true, dryRun: true, budget, reused, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
   const warnings = warningsOf(estimate, client);
-  const plan = trusted ?? long ?? (context.verbose ? planLines(shown, readerOf(context)) : short(shown, budget));
+  const usual = trusted ?? long ?? (context.verbose ? planLines(shown, readerOf(context)) : short(shown, budget));
+  const plan = words.isLab && usual !== long ? labPlan(shown, names) : usual;
   context.out.note([plan, ...warnings].join("\n\n"), "plan");
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
@@ -183,7 +196,7 @@ export async function agreeOnBudget(
   const isSound = warnings.length === 0;
   if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
   const all = isSound ? "" : " anyway";
-  const amount = options.budget === undefined ? `up to ${aboutCon(budget)}` : conText(budget);
+  const amount = options.budget === undefined ? `up to ${words.estimate(budget)}` : words.exact(budget);
   const question = `Post this job${all} with a budget of ${amount}? (--dry-run shows details)`;
   const agreed = { ...early, budget, measured: estimate.measured };
   const own = doneHere(estimate);

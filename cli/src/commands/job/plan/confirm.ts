@@ -22,10 +22,12 @@ import { readNames } from "@conun/sdk/internal/status";
 import { firstSlots, ORDINARY_STEPS, speedOfPrice } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { aboutCon, type Reader } from "../../../output/money.ts";
+import { labPlan } from "../../../lab/plan.ts";
+import { wordsFor } from "../../../lab/words.ts";
+import { aboutCon } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
 import { guaranteeText } from "../results/guarantee.ts";
-import { type Checking, planLines } from "./plan-lines.ts";
+import { type Checking, planLines, readerOf } from "./plan-lines.ts";
 import { type ProgramKind, poolPlan } from "./pool-plan.ts";
 import {
   describeEmptiness,
@@ -58,16 +60,19 @@ const SOURCES = { named: "--step-price", median: "the network's median", referen
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
 export async function describeEstimate(
+  context: Context,
   estimate: Estimate & Checking & ProgramKind,
   client: Client,
-  reader: Reader,
   prices?: Prices,
   long?: string,
 ): Promise<string> {
   const { measured, spec, price } = estimate;
+  const reader = readerOf(context);
   const names = await readNames(client, undefined);
   const trusted = poolPlan(estimate, names, spec.budget, price.rates, reader);
   const warnings = [...warningsOf(estimate, client), ...(estimate.notices ?? []).map(({ message }) => message)];
+  if (wordsFor(context).isLab && (trusted !== undefined || long === undefined))
+    return [labPlan(estimate, names), ...warnings].join("\n\n");
   if (trusted !== undefined) return [trusted, ...warnings].join("\n\n");
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],

@@ -3,6 +3,7 @@ import { batchCount, type Estimate, expectedWindow, type Measurement, NOBODY } f
 import { checksFor } from "@conun/sdk/internal/request";
 import { pricePerHour, type Rates } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
+import { MARKET_WORDS } from "../../../lab/words.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
 
@@ -42,8 +43,13 @@ export function shortPlan(
 }
 
 /** What `--confidence` costs. How many workers will take part is not known yet. */
-export function confidenceRows({ spec, measured, confidence }: Plan & Checking): Row[] {
-  if (confidence === undefined) return [];
+export function confidenceRows(plan: Plan & Checking): Row[] {
+  const work = confidenceWork(plan);
+  return work === undefined ? [] : [["checks", `${work}; that costs no CON`]];
+}
+
+export function confidenceWork({ spec, measured, confidence }: Plan & Checking): string | undefined {
+  if (confidence === undefined) return undefined;
   const [tasks, checks] = [Number(spec.taskCount), checksFor(confidence)];
   const timeOf = (some: number): string => {
     if (measured === undefined) return "";
@@ -55,7 +61,7 @@ export function confidenceRows({ spec, measured, confidence }: Plan & Checking):
     tasks <= checks
       ? `every task${timeOf(tasks)}`
       : `${checks} or more results of each worker${timeOf(checks)}, and at most all ${tasks.toLocaleString("en")}${timeOf(tasks)}`;
-  return [["checks", `for a confidence of ${confidence}, this machine recomputes ${work}; that costs no CON`]];
+  return `for a confidence of ${confidence}, this machine recomputes ${work}`;
 }
 
 function describeBudget({ spec, measured }: Plan, budget: bigint): string {
@@ -79,18 +85,19 @@ export function startUpText({ timing }: Measurement): string {
 }
 
 /** What replaces the plan's unknowns once its trial has ended. */
-export function describeTrialEnd(measured: Measurement, expected: bigint): string {
+export function describeTrialEnd(measured: Measurement, expected: bigint, words = MARKET_WORDS): string {
   const bound = costBound(measured);
-  return `measured: ${bound} ${taskTimeText(measured)} per task${startUpText(measured)}, so the job should cost ${bound} ${aboutCon(expected)}`;
+  const time = `measured: ${bound} ${taskTimeText(measured)} per task${startUpText(measured)}`;
+  return words.isLab ? time : `${time}, so the job should cost ${bound} ${aboutCon(expected)}`;
 }
 
 /** Why a job is not posted while its trial runs. @param needed Wei that this would reserve. */
-export function describeTrialWait(needed: bigint, hasBudget: boolean): string {
-  const limit = hasBudget ? "its budget" : "half of your CON";
-  return `measuring before posting: with tasks of unknown length, the job would reserve ${aboutCon(needed)}, more than ${limit}`;
+export function describeTrialWait(needed: bigint, hasBudget: boolean, words = MARKET_WORDS): string {
+  const limit = hasBudget ? "its budget" : `half of your ${words.funds}`;
+  return `measuring before posting: with tasks of unknown length, the job would reserve ${words.estimate(needed)}, more than ${limit}`;
 }
 
-function describeTasks({ spec, measured }: Plan): string {
+export function describeTasks({ spec, measured }: Plan): string {
   const tasks = spec.taskCount.toLocaleString("en");
   if (measured === undefined) return tasks;
   if (measured.trial)
@@ -106,7 +113,7 @@ export function describeGuarantee({ resolver, replicas }: Plan["spec"], { check 
   return replicas === 1 ? "a single worker is trusted" : `${replicas} workers must agree`;
 }
 
-const costBound = (measured: Plan["measured"]): string =>
+export const costBound = (measured: Plan["measured"]): string =>
   measured === undefined ? "up to" : measured.cut ? "at least" : "about";
 
 /** What a person wants to know before a job, in four lines: its price, when results come and are final, what may go wrong. */

@@ -1,15 +1,16 @@
 import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
+import { threadHoursText } from "@conun/sdk/internal";
 import { describeTimeLimit, OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
-import { decodeExtension, pricePerHour, type Rates, referencePriceOf } from "@conun/sdk/protocol";
+import { decodeExtension, type Rates } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, mibText, pairs, type Row } from "../../../output/output.ts";
 import { verificationText } from "../results/guarantee.ts";
 import { type Checking, startUpText, taskTimeText } from "./plan-lines.ts";
 
-type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
+export type PoolPlan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
   Partial<Pick<Estimate, "guarantee">> &
   Checking &
   ProgramKind;
@@ -19,44 +20,54 @@ export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic"> & {
 };
 
 /** A program's text need not show that it depends on these. */
-const MAY_DIFFER: readonly Row[] = [
+export const MAY_DIFFER: readonly Row[] = [
   ["may differ", "from this machine: the last digits of floating-point results, and the order of unsorted file lists"],
   ["", "By default, tasks run on their own Linux system, in the folder /out, with UTC and the C locale."],
 ];
 
-/** What an amount buys at the reference price. A GPU counts as several threads. */
-function threadHours(wei: bigint): string {
-  const hours = Number(wei) / Number(pricePerHour(referencePriceOf(undefined)));
-  return `${hours.toLocaleString("en", { maximumSignificantDigits: 2 })} thread-hours`;
-}
-
-function checksText({ check }: Checking, isTrusted: boolean): string {
+export function checksText({ check }: Checking, isTrusted: boolean): string {
   if (isTrusted && check === undefined) return "jobs of 50 tasks or more are spot-checked as they run";
   return `results are ${check === 0 ? "not checked" : "spot-checked"}`;
 }
 
+export function limitsText(spec: PoolPlan["spec"]): string {
+  const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
+  const outputBytes = Number(taskLimitsOf(spec).outputBytes);
+  const output =
+    outputBytes === OPEN_OUTPUT_LIMIT ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
+  return `${memory} of memory and ${output}`;
+}
+
+/** The members that can read a private job; undefined for other jobs. */
+export function readersText({ readers = [] }: PoolPlan, names: Names): string | undefined {
+  const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
+  return owners.length === 0 ? undefined : owners.join(", ");
+}
+
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
-export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates, reader: Reader): string | undefined {
-  const { spec, measured, expected, guarantee, unknown, stepsPerSecond, readers = [] } = plan;
+export function poolPlan(
+  plan: PoolPlan,
+  names: Names,
+  budget: bigint,
+  rates: Rates,
+  reader: Reader,
+): string | undefined {
+  const { spec, measured, expected, guarantee, unknown, stepsPerSecond } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
   const sizes =
     measured === undefined
       ? ""
       : ` in ${batches}, ${measured.cut ? "at least" : "about"} ${taskTimeText(measured)} each${startUpText(measured)}`;
-  const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
-  const outputBytes = Number(taskLimitsOf(spec).outputBytes);
-  const output =
-    outputBytes === OPEN_OUTPUT_LIMIT ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
-  const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
+  const readers = readersText(plan, names);
   const { pool } = decodeExtension(spec);
   const isLab = names.directory?.closed === true && names.directory.pool?.id === pool;
   const bound = measured === undefined ? "up to" : "about";
   const terms: Row[] = isLab
     ? [
-        ["usage", `${bound} ${threadHours(expected)}; only the time used counts against your quota`],
+        ["usage", `${bound} ${threadHoursText(expected)}; only the time used counts against your quota`],
         ["", unknown && stepsPerSecond ? describeTimeLimit(spec, stepsPerSecond) : undefined],
-        ["reserved", `${threadHours(budget)} (${aboutCon(budget)}), until the job ends`],
+        ["reserved", `${threadHoursText(budget)} (${aboutCon(budget)}), until the job ends`],
         ["guarantee", `The lab's machines are trusted, and ${checksText(plan, names.isTrusted(pool))}.`],
         [
           "data",
@@ -72,9 +83,9 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
       ];
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
-    ["limits", `${memory} of memory and ${output} per task`],
+    ["limits", `${limitsText(spec)} per task`],
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ...terms,
-    ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
+    ["encrypted to", readers && `you and the workers of ${readers}`],
   ]);
 }

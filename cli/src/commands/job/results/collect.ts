@@ -16,6 +16,8 @@ import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
+import { labRunRows } from "../../../lab/summary.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { pairs, type Row } from "../../../output/output.ts";
 import type { ProgressBar } from "../../../output/progress.ts";
@@ -94,6 +96,7 @@ export async function writeResults(
   options: Receiving,
 ): Promise<Collected> {
   const posted = Number(job.spec.taskCount);
+  const words = wordsFor(context);
   const { revealed = false, retry, keepsEdits, earlier, isEarlier = false } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
@@ -214,21 +217,29 @@ export async function writeResults(
     ...(revealed || retry !== undefined || endsEarly(context, options) ? { windowEnd: windowEnd ?? null } : {}),
   };
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
-  const rows: Row[] = [
-    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
-    ["by sample", samplesFile],
-    ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
-    ...failed.slice(0, NAMED_TASKS).map(failureRow),
-    ...logged.map(({ message }): Row => ["warning", message]),
+  const marketRows = (): Row[] => [
     ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
     ...(run === undefined ? [assuranceRow(summary, reused)] : runRows(job.id, run, dishonest.length > 0, reused)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
+  const labRows = (checked: RunSummary): Row[] => [
+    ...labRunRows(job.id, checked, dishonest.length > 0),
+    ...(windowEnd === undefined || isTrusted ? [] : [finalBy(windowEnd)]),
+  ];
+  const rows: Row[] = [
+    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
+    ["by sample", samplesFile],
+    ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
+    ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
+    ...logged.map(({ message }): Row => ["warning", message]),
+    ...(words.isLab && run !== undefined ? labRows(run) : marketRows()),
+  ];
   const [first] = failed;
-  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, folder.hasLogs);
+  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, folder.hasLogs, words);
   const unsolved = computed < own ? await summary.lastJob.unsolved(own - computed, { signal }) : undefined;
   const failure = unsolved ?? (missing > 0 ? missingOthers(out, missing) : (disputed ?? notOk));
-  const headline = speed && speedText(computed, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));
+  const headline =
+    speed && speedText(computed, speed, words.worker) + disputesText(speed, secondsUntil(screen.disputedUntil));
   const text = headline === undefined || computed === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
   return { value, text, rows, folder, windowEnd, failure };
 }

@@ -9,6 +9,7 @@ import { decodeName, encodeName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { makeFolder, replaceFile, writeNew, writing } from "../../../files.ts";
+import { MARKET_WORDS } from "../../../lab/words.ts";
 import type { Row } from "../../../output/output.ts";
 import type { FailedOutput } from "../record/folder-state.ts";
 import { removeFailedOutput, saveFailedOutput } from "./failed-output.ts";
@@ -367,10 +368,13 @@ function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input
 }
 
 /** A task that failed, in a summary. A row's text may be long, and stands last. */
-export function failureRow({ origin, ...result }: Ended & Pick<WrittenResult, "failedOutput">): Row {
+export function failureRow(
+  { origin, ...result }: Ended & Pick<WrittenResult, "failedOutput">,
+  words = MARKET_WORDS,
+): Row {
   const { failedOutput, reason, stderr } = result;
   const saved = failedOutput && `output in ${failedOutput}`;
-  const parts = [outcome(result), saved, stderr && `standard error in ${stderr}`, origin, reason];
+  const parts = [words.ending(outcome(result)), saved, stderr && `standard error in ${stderr}`, origin, reason];
   return [`task ${taskName(result)}`, parts.filter((part) => part !== undefined).join("; ")];
 }
 
@@ -379,10 +383,15 @@ type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" 
   Pick<TaskResult, "log">;
 
 /** Ends a command whose tasks did not all end well. Throws CliError TASKS_FAILED. */
-export function requireAllOk(results: readonly Ended[], details: Record<string, unknown> = {}): void {
+export function requireAllOk(
+  results: readonly Ended[],
+  details: Record<string, unknown> = {},
+  words = MARKET_WORDS,
+): void {
   const failed = results.filter((result) => outcome(result) !== "ok");
   const [first] = failed;
-  if (first !== undefined) throw tasksFailed(first, failed.length, results.length, details, first.log !== undefined);
+  if (first !== undefined)
+    throw tasksFailed(first, failed.length, results.length, details, first.log !== undefined, words);
 }
 
 /** The error for tasks that did not end well. @param first One of them. */
@@ -392,11 +401,12 @@ export function tasksFailed(
   tasks: number,
   details: Record<string, unknown>,
   isContainer: boolean,
+  words = MARKET_WORDS,
 ): Error {
   const usual = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
   const hint = first.trap === UNDELIVERED ? "Run the job's original command again to compute them anew." : usual;
   const more = { details, ...(hint !== undefined && { hint }) };
-  const how = `${outcome(first)}.${first.reason === undefined ? "" : ` ${first.reason}`}`;
+  const how = `${words.ending(outcome(first))}.${first.reason === undefined ? "" : ` ${first.reason}`}`;
   if (failed === 1) {
     return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${how}`, more);
   }

@@ -18,10 +18,10 @@ export function speedOf({ workers, localSeconds }: RunSummary, seconds: number |
 }
 
 /** "1,000 tasks in 3 min 10 s on 16 workers, 105x one local thread" */
-export function speedText(results: number, { workers, seconds, speedup }: Speed): string {
+export function speedText(results: number, { workers, seconds, speedup }: Speed, worker = "worker"): string {
   const tasks = `${results.toLocaleString("en")} ${results === 1 ? "task" : "tasks"}`;
   const time = seconds === undefined ? "" : ` in ${elapsedText(seconds)}`;
-  const where = workers === 0 ? "" : ` on ${count(workers, "worker")}`;
+  const where = workers === 0 ? "" : ` on ${count(workers, worker)}`;
   if (speedup === undefined) return tasks + time + where;
   const factor = speedup >= 10 ? Math.round(speedup) : Number(speedup.toPrecision(2));
   return `${tasks}${time}${where}, ${speedup < 0.1 ? "slower than" : `${factor}x`} one local thread`;

@@ -73,7 +73,7 @@ export async function writeUnposted(
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
       ["by sample", samplesFile],
       ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
-      ...failed.map(failureRow),
+      ...failed.map((one) => failureRow(one)),
       ["final by", windowEnd === undefined ? undefined : clockText(settledBy(client, windowEnd))],
     ]),
   );

@@ -3,8 +3,8 @@ import { isResumable } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
-import { conText } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 
@@ -26,12 +26,15 @@ export async function fundCommand(context: Context, id: string, amount: bigint):
   }
   const value = { ok: true, jobId: job.id, amount };
   if (context.dryRun) {
-    return out.result({ ...value, dryRun: true }, `would add ${conText(amount)}\nnothing was sent (--dry-run)`);
+    return out.result(
+      { ...value, dryRun: true },
+      `would add ${wordsFor(context).exact(amount)}\nnothing was sent (--dry-run)`,
+    );
   }
-  await confirmSpending(context, `Add ${conText(amount)} to the budget of job ${job.id}?`);
+  await confirmSpending(context, `Add ${wordsFor(context).exact(amount)} to the budget of job ${job.id}?`);
   if (!isLong) {
     await job.fund(amount, { signal });
-    return out.result(value, `added ${conText(amount)}`);
+    return out.result(value, `added ${wordsFor(context).exact(amount)}`);
   }
   await run?.topUp(amount, { signal });
   const { relayed } = run ?? (await conun.startLongRun(job, { budget: amount, signal }));
@@ -39,7 +42,7 @@ export async function fundCommand(context: Context, id: string, amount: bigint):
   const next = relayed
     ? `the tasks go on, and ${get} follows them`
     : `there is no relay: the tasks go on while ${get} runs`;
-  out.result({ ...value, relayed }, `added ${conText(amount)}; ${next}`);
+  out.result({ ...value, relayed }, `added ${wordsFor(context).exact(amount)}; ${next}`);
 }
 
 /** Whether its tasks save checkpoints, although the command that posted it ended before it had funded their run. */

@@ -17,7 +17,10 @@ import type { Conun } from "@conun/sdk/node";
 import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
-import { type Columns, count, pairs, table, timeText } from "../../../output/output.ts";
+import { dataText } from "../../../lab/plan.ts";
+import { labStage } from "../../../lab/stages.ts";
+import { LAB_WORDS, wordsFor } from "../../../lab/words.ts";
+import { type Columns, count, pairs, type Row, table, timeText } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { type JobNames, jobNames } from "../job-names.ts";
 import { judgeOf } from "../plan/confirm.ts";
@@ -67,9 +70,8 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     ...(disputes.length > 0 && { disputes }),
     ...(stream && { stream: stream.value }),
   };
-  const text =
-    describeState(state, { name, postedTime, windowEnd, guarantee, family, leases, names, now }) +
-    disputesText(disputes);
+  const circumstances = { name, postedTime, windowEnd, guarantee, family, leases, names, now };
+  const text = (wordsFor(context).isLab ? describeInLab : describeState)(state, circumstances) + disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
   context.out.result(
@@ -78,7 +80,9 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   );
 }
 
-async function describeStream({ signal }: Context, conun: Conun, job: Job, names: Names, titles: JobNames) {
+async function describeStream(context: Context, conun: Conun, job: Job, names: Names, titles: JobNames) {
+  const { signal } = context;
+  const words = wordsFor(context);
   const stream = await readStream(conun, job, signal);
   const tasks = await countTasks(job.client, stream, names, signal);
   // The requester can also read the name of a private stream.
@@ -91,7 +95,7 @@ async function describeStream({ signal }: Context, conun: Conun, job: Job, names
     ["state", state],
     ["tasks", `${tasks.total} in ${count(jobs.length, "job")}`],
     ["progress", progressText(tasks)],
-    ["spent", `${roughCon(stream.spent)}${stream.unfinished.length > 0 ? " so far" : ""}`],
+    [words.isLab ? "used" : "spent", `${words.amount(stream.spent)}${stream.unfinished.length > 0 ? " so far" : ""}`],
   ]);
   return { text, value: { name, state, jobs, tasks, spent: stream.spent } };
 }
@@ -124,18 +128,55 @@ interface Circumstances {
   readonly now: number;
 }
 
-function describeState(
-  state: JobState,
-  { name, postedTime, windowEnd, guarantee, family, leases, names, now }: Circumstances,
-): string {
+function progressRows(state: JobState, { leases, names, now }: Circumstances): Row[] {
+  const actual = names.withStop(state);
+  const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
+  const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
+  return [
+    ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
+    ["progress", progressText(taskCounts(actual, now, leases))],
+    ["leased batches", leased.join(", ") || undefined],
+  ];
+}
+
+const childRows = ({ children }: Family): Row[] =>
+  children.map(({ jobId, role = "child", tasks }) => [role, `${shortId(jobId)}, ${count(tasks, "task")}`]);
+
+function describeInLab(state: JobState, circumstances: Circumstances): string {
+  const { name, postedTime, guarantee, family, names, now } = circumstances;
+  const { spec } = state;
+  const batches = batchesOf(state);
+  const columns: Columns<BatchState> = {
+    batch: ({ batch }) => batch,
+    status: (batch) => labStage(stageText(names.withStop(state), batch, now)),
+    machines: ({ assignments }) =>
+      assignments.map(({ operator, status }) => `${names.label(operator)} ${labStage(status)}`).join(", "),
+  };
+  return [
+    pairs([
+      ["job", state.jobId],
+      ["name", name],
+      [`${family.role} of`, family.parent],
+      ["user", names.user(spec.requester)],
+      ["tasks", `${spec.taskCount} in batches of ${spec.batchSize}`],
+      ["posted", timeText(postedTime)],
+      ["data", guarantee && dataText(guarantee.isPrivate)],
+      ["used", LAB_WORDS.amount(state.spent)],
+      ...progressRows(state, circumstances),
+      ...childRows(family),
+    ]),
+    ...(batches.length === 0 ? [] : ["", table(batches, columns)]),
+  ].join("\n");
+}
+
+function describeState(state: JobState, circumstances: Circumstances): string {
+  const { name, postedTime, windowEnd, guarantee, family, leases, names, now } = circumstances;
   const { spec } = state;
   const actual = names.withStop(state);
   const user = names.user(spec.requester);
   const batches = batchesOf(state);
   const started = new Set([...batches, ...leases].map(({ batch }) => batch));
   const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - started.size;
-  const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
-  const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
   return [
     pairs([
       ["job", state.jobId],
@@ -156,13 +197,9 @@ function describeState(
         windowEnd === undefined ? undefined : timeText(windowEnd),
       ],
       ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
-      ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
-      ["progress", progressText(taskCounts(actual, now, leases))],
-      ["leased batches", leased.join(", ") || undefined],
+      ...progressRows(state, circumstances),
       ["unclaimed batches", String(untouched)],
-      ...family.children.map(
-        ({ jobId, role = "child", tasks }) => [role, `${shortId(jobId)}, ${count(tasks, "task")}`] as const,
-      ),
+      ...childRows(family),
     ]),
     ...(batches.length === 0 ? [] : ["", table(batches, batchColumns(actual, names, now))]),
   ].join("\n");

@@ -6,7 +6,9 @@ import { taskLimitsOf } from "@conun/sdk/private";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
-import { count, pairs, timeline } from "../../../output/output.ts";
+import { labStage, labTimeline } from "../../../lab/stages.ts";
+import { wordsFor } from "../../../lab/words.ts";
+import { count, pairs, type Row, timeline } from "../../../output/output.ts";
 import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
 import { finishedRuns } from "../logs/runs.ts";
@@ -49,6 +51,16 @@ export async function explainCommand(
   const guarantee = await job.guarantee(context).catch(() => undefined);
   const finished = await finishedRuns(job, task, context.signal);
   const told = entries.map(({ told: _, ...entry }) => entry);
+  const names = await readNames(job.client, context.signal);
+  const { isLab, ending: endingText } = wordsFor(context);
+  const where = task === index ? "" : ` (${task} ${isLab ? "of this job" : "on the chain"})`;
+  const stageRows: Row[] = isLab
+    ? [["stage", stopped ? "stopped" : labStage(stage)]]
+    : [
+        ["guarantee", guarantee && guaranteeText(guarantee, job.spec, names)],
+        ["stage", stopped ? "stopped" : stage],
+        ["waiting for", stopped ? undefined : waitsFor],
+      ];
   context.out.result(
     {
       ok: true,
@@ -68,25 +80,20 @@ export async function explainCommand(
         ? []
         : [`task ${index}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
       pairs([
-        [
-          "task",
-          `${index}${task === index ? "" : ` (${task} on the chain)`}, in batch ${batch.batch} of ${count(batch.count, "task")}`,
-        ],
-        ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await readNames(job.client, context.signal))],
-        ["stage", stopped ? "stopped" : stage],
-        ["waiting for", stopped ? undefined : waitsFor],
+        ["task", `${index}${where}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
+        ...stageRows,
         ...rows,
         ...(stopped ? [] : obstacles).map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ...finished.rows,
-        ["paid", `${roughCon(paid)} for the batch`],
-        ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
+        ["paid", isLab ? undefined : `${roughCon(paid)} for the batch`],
+        ["local run", replayed && `${ending ?? endingText(outcome(replayed))}, ${replayed.steps} steps`],
         ["output SHA-256", replayed && hash("sha256", replayed.output)],
         ["published result", match?.text],
         ["note", isCut ? "only a local run is limited to 10 MiB of output; workers store a larger one" : undefined],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
       "",
-      timeline(entries),
+      isLab ? labTimeline(entries, names) : timeline(entries),
     ].join("\n"),
   );
 }

@@ -6,6 +6,7 @@ import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } f
 import type { Conun } from "@conun/sdk/node";
 import { isProvable } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { outageNotes } from "../../../outages.ts";
 import { count, mibText } from "../../../output/output.ts";
@@ -238,11 +239,12 @@ export class JobScreen implements Disposable {
   async #explainBudget(job: Job): Promise<boolean> {
     const { signal } = this.#over;
     const state = await job.state({ signal });
-    const reason = await readBudgetReason(job.client, state, signal);
+    const inHours = wordsFor(this.context).isLab;
+    const reason = await readBudgetReason(job.client, state, signal, { inHours });
     if (reason?.shortage === undefined) return false;
     if (!signal.aborted && !this.#notedShortages.has(reason.shortage)) {
       this.#notedShortages.add(reason.shortage);
-      this.note(`Some tasks are waiting: ${describeReason(reason)}. ${budgetAdvice(state, reason)}`);
+      this.note(`Some tasks are waiting: ${describeReason(reason)}. ${budgetAdvice(state, reason, inHours)}`);
     }
     return true;
   }

@@ -1,4 +1,5 @@
 /** What a waiting command says and asks about fraud and trouble. */
+
 import { coinName, confirm, hasTerminal, roughAmount } from "@conun/cli-kit";
 import {
   type ChallengeCost,
@@ -12,6 +13,8 @@ import {
 } from "@conun/sdk";
 import { feeCap } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
+import { isAsTrusted } from "../../../lab/summary.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { tellChallenge } from "../../dispute/challenge.ts";
@@ -87,6 +90,8 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "checking":
         return out.note(event.posted.message, event.posted.purpose === "check" ? "status" : undefined);
       case "verdict":
+        // A lab's summary says so.
+        if (wordsFor(context).isLab && isAsTrusted(event.verdict)) return;
         return event.verdict.outcome === "passed" || (event.verdict.isTrusted && event.verdict.outcome === "unchecked")
           ? out.note(event.verdict.message, "status")
           : out.note(`warning: ${event.verdict.message}`);

@@ -4,6 +4,7 @@ import {
   type CheckOptions,
   type Job,
   type MapOptions,
+  NOBODY,
   type PlayedGame,
   type RunEvent,
   type RunPolicy,
@@ -13,6 +14,8 @@ import {
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
+import { labLeavingText } from "../../../lab/summary.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { quotedEnd } from "../../../output/words.ts";
 import { leftAlone } from "../../dispute/challenge.ts";
 import { comparisonOf } from "../containers/compare.ts";
@@ -141,7 +144,10 @@ export async function showRun(
         return warn(event);
       case "released": {
         screen.finalAt = settledBy(client, event.windowEnd);
-        const text = leavingText({ ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged });
+        const standing = { ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged };
+        const isPlain = wordsFor(context).isLab && !hasUnchallenged && event.checks.unchecked === 0;
+        const text = isPlain ? labLeavingText(standing, job.spec.resolver === NOBODY) : leavingText(standing);
+        if (text === undefined) return;
         const isRoutine = event.refund !== "requester" && !hasUnchallenged && event.checks.unchecked === 0;
         return screen.note(text, isRoutine ? "status" : undefined);
       }

@@ -1,5 +1,5 @@
-import { roughAmount, roughCon } from "@conun/cli-kit";
 import { batchCount, batchRange, type CostEstimate, type JobSpec, type Measurement } from "@conun/sdk";
+import { MARKET_WORDS } from "../../../lab/words.ts";
 
 /** A job is slow if its budget holds at most half of its batches at the start, and fewer than this at the end. */
 const FEW_BATCHES = 16n;
@@ -9,17 +9,18 @@ export function describeShortfall(
   spec: JobSpec,
   { expected, worstCase, tiedUp, suggestedBudget }: CostEstimate,
   measured: Measurement | undefined,
+  words = MARKET_WORDS,
 ): string | undefined {
   if (measured === undefined || measured.cut || spec.budget === 0n) return undefined;
   const batches = batchCount(spec);
   const [full, last] = [0n, batches - 1n].map((batch) => BigInt(batchRange(spec, batch).count)) as [bigint, bigint];
   const needed = (expected * (spec.taskCount - last)) / spec.taskCount + (worstCase * last) / full;
   const ample = tiedUp < suggestedBudget ? tiedUp : suggestedBudget;
-  const advice = `--budget ${roughAmount(ample, "up")} avoids this, and the unspent part is refunded`;
+  const advice = `--budget ${words.argument(ample)} avoids this, and the unspent part is ${words.refunded}`;
   if (spec.budget < needed) {
     const why = "a batch starts only when its maximum cost is available";
     const wait = ample > needed ? `; batches then wait for each other: ${advice}` : "";
-    return `the budget will run out before the last batch: ${why}; give at least ${roughCon(needed, "up")}${wait}`;
+    return `the budget will run out before the last batch: ${why}; give at least ${words.estimate(needed)}${wait}`;
   }
   if (spec.budget >= ample) return undefined;
   // Payments shrink the budget, so it holds fewer batches at the end than at the start.

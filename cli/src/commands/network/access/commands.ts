@@ -2,7 +2,7 @@ import type { Actions } from "@conun/cli-kit";
 import { DEFAULT_TERMS, MAX_MACHINES, POOL_TERMS } from "@conun/sdk/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
-import { amount, whole } from "../../job/options.ts";
+import { compute, whole } from "../../job/options.ts";
 import { memberCommand } from "../member-option.ts";
 import type { Limit } from "./terms.ts";
 
@@ -11,7 +11,7 @@ const MS = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 const MAX_WEI = 2n ** 95n;
 
 function conAmount(text: string): bigint {
-  const wei = amount(text);
+  const wei = compute(text);
   if (wei >= MAX_WEI) throw new InvalidArgumentError("It is more CON than exists.");
   return wei;
 }
@@ -54,7 +54,11 @@ const withTerms = (command: Command, defaults: Readonly<Record<string, string>> 
   const usual = (key: string): string => (key in defaults ? ` (default: ${defaults[key]})` : "");
   return command
     .argument("<name>", "the user's name")
-    .option("--compute <con>", `CON for jobs per period, or none for no limit${usual("compute")}`, orNone(conAmount))
+    .option(
+      "--compute <con>",
+      `CON for jobs per period, thread-hours such as 5000h, or none for no limit${usual("compute")}`,
+      orNone(conAmount),
+    )
     .option("--storage-quota <size>", `uploads per period, or none for no limit${usual("storage")}`, orNone(size))
     .option(
       "--output-quota <size>",

@@ -1,12 +1,14 @@
 import { findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node";
+import { directoriesFor } from "@conun/network-node/internal";
 import { formatCon } from "@conun/sdk";
-import { spreadsheetText } from "@conun/sdk/internal";
-import { sizeText } from "@conun/sdk/internal/pools";
+import { spreadsheetText, threadHoursFigure } from "@conun/sdk/internal";
+import { isLab, sizeText } from "@conun/sdk/internal/pools";
 import { getUsage } from "@conun/sdk/members";
 import { isMemberAddress } from "@conun/sdk/node";
 import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
 import { networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
+import { noteLab, wordsFor } from "../../../lab/words.ts";
 import { count, table } from "../../../output/output.ts";
 import { lineOf } from "../../economy/act.ts";
 import { foldersHere } from "../folders-here.ts";
@@ -22,7 +24,10 @@ async function reportOf(context: Context, { member, month }: UsageOptions): Prom
   const isAdministrator =
     config.network === "local" || (!isMemberAddress(config.network) && (await findFolders(".")).length > 0);
   if (member !== undefined || isAdministrator) {
-    return reportFor(await openFolder((await foldersNamed(member))[0]), { month, signal });
+    const own = await openFolder((await foldersNamed(member))[0]);
+    const report = await reportFor(own, { month, signal });
+    noteLab(context, isLab((await directoriesFor(own, signal).catch(() => undefined))?.directory));
+    return report;
   }
   const network = await networkOf(context);
   // On a validator's machine, only `--network INVITATION` asks for one user's view.
@@ -71,6 +76,13 @@ function threadHoursText({ time }: UserUsage): string {
   return `${time.estimatedThreadHours > 0 ? "~" : ""}${rounded(time.threadHours)}${time.uncountedBatches > 0 ? "+" : ""}`;
 }
 
+function quotaLeftText({ computeUsed, computeQuota, machines }: UserUsage): string {
+  if (machines !== undefined) return "-";
+  if (computeQuota === null) return "no limit";
+  const [used, quota] = [BigInt(computeUsed), BigInt(computeQuota)];
+  return `${threadHoursFigure(used < quota ? quota - used : 0n)} of ${threadHoursFigure(quota)}`;
+}
+
 /** What each mark in the column of thread-hours means. */
 const MARKS: readonly (readonly [RegExp, string])[] = [
   [
@@ -81,7 +93,7 @@ const MARKS: readonly (readonly [RegExp, string])[] = [
   [/^-$/, "- The validator is still counting hours, or runs an older release."],
 ];
 
-function usageText({ closed, users }: UsageReport, month: string | undefined): string {
+function usageText({ closed, users }: UsageReport, month: string | undefined, inLab: boolean): string {
   const of = (used: string, quota: string | undefined): string => (quota && !month ? `${used} of ${quota}` : used);
   const sizeOf = (used: number, quota: number | null): string =>
     of(sizeText(used), quota === null ? "" : sizeText(quota));
@@ -89,7 +101,11 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
     user: ({ name }) => lineOf(name),
     state: ({ state, machines }) => (machines === undefined ? state : `${state}, for ${count(machines, "machine")}`),
     jobs: ({ jobs }) => jobs,
-    "compute (CON)": (user) => of(rounded(Number(conOf(user.computeUsed))), conOf(user.computeQuota)),
+    ...(inLab
+      ? month === undefined && { "quota left (thread-hours)": quotaLeftText }
+      : {
+          "compute (CON)": (user: UserUsage) => of(rounded(Number(conOf(user.computeUsed))), conOf(user.computeQuota)),
+        }),
     uploads: (user) => sizeOf(user.uploadedBytes, user.storageQuota),
     outputs: (user) => (user.stake === null ? "-" : sizeOf(user.outputBytes, user.outputQuota)),
     ...(month === undefined && { renews: ({ until }: UserUsage) => until.slice(0, 10) }),
@@ -106,6 +122,7 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
     "",
     ...notes,
     "Hours count finished tasks, not running or stopped ones.",
+    ...(inLab && month === undefined ? ["Unfinished jobs reserve quota, and return what they do not use."] : []),
     `${state} Times are in UTC.`,
   ].join("\n");
 }
@@ -113,5 +130,8 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
 /** `conun network usage` */
 export async function usageCommand(context: Context, options: UsageOptions): Promise<void> {
   const report = await reportOf(context, options);
-  context.out.result({ ok: true, ...report }, options.csv ? usageCsv(report.users) : usageText(report, options.month));
+  context.out.result(
+    { ok: true, ...report },
+    options.csv ? usageCsv(report.users) : usageText(report, options.month, wordsFor(context).isLab),
+  );
 }

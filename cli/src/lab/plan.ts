@@ -1,0 +1,38 @@
+/** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
+import { duration } from "@conun/cli-kit";
+import type { Names } from "@conun/sdk/internal/status";
+import { decodeExtension } from "@conun/sdk/protocol";
+import { confidenceWork, costBound, describeTasks } from "../commands/job/plan/plan-lines.ts";
+import { checksText, limitsText, MAY_DIFFER, type PoolPlan, readersText } from "../commands/job/plan/pool-plan.ts";
+import { pairs, type Row } from "../output/output.ts";
+import { LAB_WORDS } from "./words.ts";
+
+export const dataText = (isPrivate: boolean): string => (isPrivate ? "private" : "readable by lab members");
+
+function limitsRow({ spec, unknown, stepsPerSecond }: PoolPlan): Row {
+  const seconds = unknown && stepsPerSecond ? Number(spec.limits.steps) / stepsPerSecond : undefined;
+  return ["limits", `${limitsText(spec)} per task${seconds === undefined ? "" : `, for at most ${duration(seconds)}`}`];
+}
+
+export function labPlan(plan: PoolPlan, names: Names): string {
+  const { spec, measured, expected, guarantee } = plan;
+  const { pool } = decodeExtension(spec);
+  const isOfPool = guarantee?.kind === "pool";
+  const isPrivate = guarantee?.isPrivate === true;
+  const readers = readersText(plan, names);
+  const work = confidenceWork(plan);
+  return pairs([
+    ["tasks", `${describeTasks(plan)}${pool === 0 ? "" : `, for pool ${names.pool(pool)}`}`],
+    ...(isOfPool ? [limitsRow(plan)] : []),
+    ...(plan.isDeterministic ? [] : MAY_DIFFER),
+    ["quota", `${usageText(expected, costBound(measured))}; only the time used counts`],
+    ["checks", work ?? checksText(plan, isOfPool && names.isTrusted(pool))],
+    ["data", isPrivate && readers !== undefined ? `private; only you and ${readers} can read it` : dataText(isPrivate)],
+  ]);
+}
+
+/** An amount after its bound, such as "up to". An amount too small to show is a bound itself. */
+export function usageText(wei: bigint, bound: string): string {
+  const hours = LAB_WORDS.amount(wei);
+  return hours.startsWith("less") ? (bound === "at least" ? "not known yet" : hours) : `${bound} ${hours}`;
+}

@@ -1,0 +1,42 @@
+/** What is said in a lab when a job's results have arrived. */
+import type { RunSummary } from "@conun/sdk";
+import { shortId } from "../commands/job/job-id.ts";
+import { evidenceText, runRows } from "../commands/job/results/summary.ts";
+import { clockText, type Standing } from "../commands/job/settle/leaving.ts";
+import { COMMAND } from "../name.ts";
+import type { Row } from "../output/output.ts";
+import { LAB_WORDS } from "./words.ts";
+
+/** Whether a verdict only says that a trusted lab's results needed no check. */
+export const isAsTrusted = ({ isTrusted, outcome }: RunSummary["verdicts"][number]): boolean =>
+  isTrusted === true && outcome === "unchecked";
+
+function checkedText(run: RunSummary): string {
+  const { verdicts, bought, checked } = run;
+  const isUnchecked = verdicts.length > 0 && verdicts.every(({ outcome }) => outcome === "unchecked");
+  if (!isUnchecked || bought + checked.recomputed > 0) return evidenceText(run);
+  return verdicts.every(isAsTrusted) ? "no result, because the lab's machines are trusted" : "no result";
+}
+
+export const usedText = ({ settled, cost }: RunSummary): string => LAB_WORDS.amount(settled?.spent ?? cost);
+
+/** What was checked, what was wrong, and how much of the quota was used. */
+export function labRunRows(jobId: string, run: RunSummary, foundEarlier: boolean): Row[] {
+  const wrong = runRows(jobId, run, foundEarlier).filter(([name]) => name === "corrected" || name === "forgeries");
+  return [["checked", checkedText(run)], ...wrong, ["used", usedText(run)]];
+}
+
+/**
+ * The line that lets a user go. Undefined if there is nothing to do and the command ends within seconds anyway.
+ *
+ * @param isFinal Whether the job has no challenge window.
+ */
+export function labLeavingText({ jobId, paidBy, refund, stays }: Standing, isFinal: boolean): string | undefined {
+  if (refund !== "requester" && (isFinal || !stays)) return undefined;
+  const release = `Run \`${COMMAND} job get ${shortId(jobId)}\` afterwards to release the rest of its quota.`;
+  const sentences = [
+    `All results have arrived, and are final by ${clockText(paidBy)}${stays ? "; you can exit (ctrl-C)" : ""}.`,
+    ...(refund === "requester" ? [release] : []),
+  ];
+  return sentences.join(" ");
+}

@@ -1,0 +1,76 @@
+/** Whether a command speaks of a lab or of a market, and the words in which the two differ. */
+import { conText, roughAmount, roughCon } from "@conun/cli-kit";
+import { threadHoursOf, threadHoursText } from "@conun/sdk/internal";
+import type { Context } from "../globals.ts";
+import { aboutCon } from "../output/money.ts";
+
+export interface Words {
+  /** Whether the texts of this folder replace those about prices and the chain. */
+  readonly isLab: boolean;
+  readonly worker: string;
+  /** What a user pays with. */
+  readonly funds: string;
+  /** What becomes of the unused part of a budget, after "is". */
+  readonly refunded: string;
+  /** What becomes of the running work of a job that is closed. */
+  readonly runsOn: string;
+  /** What follows the number of tasks that a closed job has left. */
+  readonly unfinished: string;
+  job(id: string): string;
+  /** These four take wei. */
+  amount(wei: bigint): string;
+  estimate(wei: bigint): string;
+  exact(wei: bigint): string;
+  /** As `--budget` takes it. */
+  argument(wei: bigint): string;
+  /** @param outcome How a task ended, as JSON and tables have it. */
+  ending(outcome: string): string;
+}
+
+export const MARKET_WORDS: Words = {
+  isLab: false,
+  worker: "worker",
+  funds: "CON",
+  refunded: "refunded",
+  runsOn: "Running batches are still paid.",
+  unfinished: "still running or unsettled",
+  job: (id) => id,
+  amount: (wei) => roughCon(wei),
+  estimate: aboutCon,
+  exact: conText,
+  argument: (wei) => roughAmount(wei, "up"),
+  ending: (outcome) => outcome,
+};
+
+const TRAPS: Readonly<Record<string, string>> = {
+  memoryLimit: "out of memory",
+  outOfSteps: "out of time",
+  outputLimit: "too much output",
+  undelivered: "output not delivered",
+};
+
+export const LAB_WORDS: Words = {
+  isLab: true,
+  worker: "machine",
+  funds: "quota",
+  refunded: "returned to your quota",
+  runsOn: "Running tasks will finish.",
+  unfinished: "still running or finishing",
+  job: (id) => id.slice(0, 10),
+  amount: (wei) => threadHoursText(wei),
+  estimate: (wei) => threadHoursText(wei, "ceil"),
+  exact: (wei) => threadHoursText(wei),
+  argument: (wei) => `${Math.ceil(threadHoursOf(wei) * 100) / 100}h`,
+  ending: (outcome) => outcome.replace(/^trap: (.*)/, (_, trap: string) => `error: ${TRAPS[trap] ?? trap}`),
+};
+
+/** By their configuration, which all copies of a command's context share. */
+const inLab = new WeakSet<Context["config"]>();
+
+/** Records what a command has found out about its network. */
+export function noteLab({ config }: Pick<Context, "config">, isLab: boolean): void {
+  if (isLab) inLab.add(config);
+}
+
+export const wordsFor = ({ config, verbose }: Pick<Context, "config" | "verbose">): Words =>
+  inLab.has(config) && !verbose ? LAB_WORDS : MARKET_WORDS;
