@@ -51,6 +51,11 @@ describe("status", () => {
     }
   });
 
+  it("gives a machine two heartbeats to report on a new job", () => {
+    const causeAfter = (seconds) => waitingReasons(jobId, [worker({})], names, seconds)[0].cause;
+    expect([causeAfter(6), causeAfter(25)]).to.eql(["starting", "no-report"]);
+  });
+
   it("notes late heartbeats before a machine counts as off", () => {
     const detailAfter = (secondsSinceHeartbeat, status = "online") =>
       machineOf(worker(BUSY, { liveness: { status, secondsSinceHeartbeat } })).detail;

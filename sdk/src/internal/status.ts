@@ -22,6 +22,6 @@ export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from ".
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
-export { liveClaims, liveLeases, stageText, sumCounts, taskCounts } from "../status/tasks.ts";
+export { liveClaims, liveLeases, stageText, sumCounts, taskCounts, unclaimedInHand } from "../status/tasks.ts";
 export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

@@ -52,18 +52,20 @@ interface Question {
   readonly names: Names;
   /** Default: any that waits. */
   readonly batch?: bigint;
+  /** For how long the job has waited. */
+  readonly seconds: number;
 }
 
 /** Why a job's unclaimed tasks wait. On the open market, whose workers are not known, only the budget can be a reason. */
 export async function readWaitingReasons(
   client: Client,
   state: JobState,
-  { workers, names, batch }: Question,
+  { workers, names, batch, seconds }: Question,
   signal: AbortSignal | undefined,
 ): Promise<WaitingReason[]> {
   const budget = await readBudgetReason(client, state, signal, { batch, inHours: isLab(names.directory) });
   if (budget !== undefined && budget.shortage !== "reserved") return [budget];
   const isKnown = decodeExtension(state.spec).pool !== 0 || (knowsAllWorkers(client, names) && workers.length > 0);
-  const reported = isKnown ? waitingReasons(state.jobId, workers, names) : [];
+  const reported = isKnown ? waitingReasons(state.jobId, workers, names, seconds) : [];
   return budget === undefined ? reported : [budget, ...reported.filter(({ cause }) => cause !== "budget")];
 }

@@ -233,7 +233,10 @@ export class StatusReader {
       postedAt,
       tasks,
       machines: [...tasksInHand(state, workers, now, leases).keys()].map((operator) => names.label(operator)).sort(),
-      waitingFor: tasks.waiting === 0 ? [] : await readWaitingReasons(this.#client, state, { workers, names }, signal),
+      waitingFor:
+        tasks.waiting === 0
+          ? []
+          : await readWaitingReasons(this.#client, state, { workers, names, seconds: now - postedAt }, signal),
       children: [],
     };
   }

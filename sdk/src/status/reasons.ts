@@ -1,4 +1,5 @@
 /** Why a job's tasks wait, by the workers' reports. Pure. */
+import { HEARTBEAT_SECONDS } from "../storage/service/heartbeat.ts";
 import { isOff, stateOf } from "./machines.ts";
 import type { Names } from "./names.ts";
 import { reportedId } from "./report.ts";
@@ -59,7 +60,11 @@ export function causeOfRefusal(refusal: string | undefined): WaitingCause {
   return REFUSALS.find(([, codes]) => codes.includes(refusal))?.[0] ?? "declined";
 }
 
-function causeAt(worker: HeardWorker, jobId: string): { cause: WaitingCause; detail?: string | undefined } {
+function causeAt(
+  worker: HeardWorker,
+  jobId: string,
+  isNew: boolean,
+): { cause: WaitingCause; detail?: string | undefined } {
   const { report } = worker;
   if (isOff(worker)) return { cause: "off" };
   const state = stateOf(worker);
@@ -77,19 +82,24 @@ function causeAt(worker: HeardWorker, jobId: string): { cause: WaitingCause; det
   }
   if (cause === "loading") return { cause, detail: entry?.detail };
   if (cause === "starting" && entry?.running !== undefined) return { cause: "busy" };
-  return { cause: cause ?? (state === "busy" ? "busy" : "no-report") };
+  const unreported = isNew && report !== undefined ? "starting" : "no-report";
+  return { cause: cause ?? (state === "busy" ? "busy" : unreported) };
 }
 
-/** @param workers Those that may claim the job. */
+/**
+ * @param workers Those that may claim the job.
+ * @param seconds For how long the job has waited. Reports come with heartbeats, so they may not have a new job yet.
+ */
 export function waitingReasons(
   jobId: string,
   workers: readonly HeardWorker[],
   names: Pick<Names, "user">,
+  seconds: number = Number.POSITIVE_INFINITY,
 ): WaitingReason[] {
   if (workers.length === 0) return [{ cause: "no-machines", machines: [], users: [], detail: undefined }];
   const reasons = new Map<string, WaitingReason>();
   for (const worker of workers) {
-    const { cause, detail } = causeAt(worker, jobId);
+    const { cause, detail } = causeAt(worker, jobId, seconds < 2 * HEARTBEAT_SECONDS);
     const key = `${cause} ${detail}`;
     const { machines = [], users = [] } = reasons.get(key) ?? {};
     const jobs = cause === "busy" ? (worker.report?.jobs ?? []) : [];

@@ -32,13 +32,8 @@ export function liveLeases(state: JobState, leases: readonly Lease[], now: numbe
   return leases.filter(isWaiting);
 }
 
-/** How many of a job's tasks each operator has in hand. Short tasks are computed before they are claimed. */
-export function tasksInHand(
-  state: JobState,
-  workers: readonly HeardWorker[],
-  now: number,
-  leases: readonly Lease[] = [],
-): Map<Address, number> {
+/** How many of a job's tasks each operator has claimed or leased. */
+function tasksHeld(state: JobState, now: number, leases: readonly Lease[]): Map<Address, number> {
   const held = new Map<Address, number>();
   for (const batch of state.batches.values()) {
     for (const { operator } of liveClaims(batch, now)) held.set(operator, (held.get(operator) ?? 0) + batch.count);
@@ -46,13 +41,33 @@ export function tasksInHand(
   for (const { batch, operator, isFinished } of liveLeases(state, leases, now)) {
     if (!isFinished) held.set(operator, (held.get(operator) ?? 0) + batchRange(state.spec, batch).count);
   }
-  const unclaimed = taskCounts(state, now, leases).waiting;
-  for (const worker of workers) {
-    const tasks = Math.min(unclaimed, reportedTasks(worker, state.jobId));
-    if (tasks > 0 && !held.has(worker.operator)) held.set(worker.operator, tasks);
-  }
   return held;
 }
+
+/** How many of a job's tasks operators without a claim or lease report. Short tasks are computed before they are claimed. */
+export function unclaimedInHand(
+  state: JobState,
+  workers: readonly HeardWorker[],
+  now: number,
+  leases: readonly Lease[],
+): Map<Address, number> {
+  const held = tasksHeld(state, now, leases);
+  const unclaimed = taskCounts(state, now, leases).waiting;
+  const reported = new Map<Address, number>();
+  for (const worker of workers) {
+    const tasks = Math.min(unclaimed, reportedTasks(worker, state.jobId));
+    if (tasks > 0 && !held.has(worker.operator)) reported.set(worker.operator, tasks);
+  }
+  return reported;
+}
+
+/** How many of a job's tasks each operator has in hand. */
+export const tasksInHand = (
+  state: JobState,
+  workers: readonly HeardWorker[],
+  now: number,
+  leases: readonly Lease[] = [],
+): Map<Address, number> => new Map([...tasksHeld(state, now, leases), ...unclaimedInHand(state, workers, now, leases)]);
 
 /** By the chain and the leases alone, so that no report can hide a waiting task. */
 export function taskCounts(state: JobState, now: number, leases: readonly Lease[] = []): QueuedJob["tasks"] {

@@ -47,6 +47,7 @@ import { writeUnposted } from "./results/unposted.ts";
 import { Assignment } from "./reuse/assignment.ts";
 import { postedInputs } from "./reuse/posted-inputs.ts";
 import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
+import { postedOf } from "./reuse/select.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
@@ -129,7 +130,7 @@ export async function mapCommand(
 interface PreparedMap extends Formed {
   readonly plan: RerunPlan | undefined;
   /** The tasks that have to run. */
-  readonly posted: Pick<JobOrder, "program" | "inputs" | "rows" | "out" | "reused">;
+  readonly posted: Pick<JobOrder, "program" | "inputs" | "rows" | "out" | "reused" | "indexes">;
 }
 
 async function prepareMap(
@@ -148,7 +149,11 @@ async function prepareMap(
   const { postedFor = plan?.out } = plan?.resumed === undefined ? {} : await readRecord(plan.resumed);
   const out = postedFor ?? (options.wait ? options.out : undefined);
   const reused = plan?.state && all.count - inputs.count;
-  return { ...formed, plan, posted: { program, inputs, rows: inputs.rows, out, reused } };
+  return {
+    ...formed,
+    plan,
+    posted: { program, inputs, rows: inputs.rows, out, reused, indexes: plan && postedOf(plan.tasks) },
+  };
 }
 
 /** Where results go unless the user says where. */

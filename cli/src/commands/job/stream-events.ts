@@ -7,6 +7,7 @@ import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
+import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
 import type { ProgressBar } from "../../output/progress.ts";
 import { getCommandText } from "./job-id.ts";
@@ -20,7 +21,9 @@ export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output
     const [name] = hasWarned ? [] : (stored ?? splitOutput(output)).files.keys();
     if (name === undefined) return;
     hasWarned = true;
-    const advice = `return or print the data instead, or download the files with ${getCommandText(jobId ?? "JOB", undefined)}`;
+    // A local trial comes before the job has an id.
+    const get = jobId === undefined ? `\`${COMMAND} job get\` and the job's id` : getCommandText(jobId, undefined);
+    const advice = `return or print the data instead, or download the files with ${get}`;
     out.note(
       `warning: a task wrote the file "${printableName(name)}", but files are not delivered with the results; ${advice}`,
     );

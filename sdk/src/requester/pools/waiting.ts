@@ -51,6 +51,8 @@ export class WaitingWatch {
   #names: Names | undefined;
   #offline: ReadonlySet<Address> = new Set();
   #queuedId: JobId | undefined;
+  /** `performance.now()` when that job was first seen waiting. */
+  #queuedAt = 0;
   #line: string | undefined;
   #stall: { readonly causes: string; readonly since: number; isReported: boolean } | undefined;
   #storage = { askedAt: performance.now(), isFull: false };
@@ -114,6 +116,7 @@ export class WaitingWatch {
     if (decodeExtension(own.spec).pool === 0 && this.#names.directory?.closed !== true) return;
     await this.#warnOfFullStorage(own, this.#names);
     const queued = await this.#findQueued(own);
+    if (this.#queuedId !== queued?.jobId) this.#queuedAt = performance.now();
     const reasons = queued === undefined ? [] : await this.#reasonsOf(queued);
     signal.throwIfAborted();
     if (queued === own && own.timeline.length !== this.#state?.timeline.length) return;
@@ -191,6 +194,7 @@ export class WaitingWatch {
     if (names.withStop(state).closed) return [];
     const workers = await this.#hear(state, names);
     if (workers.some((worker) => stateOf(worker) === "busy" && reportedTasks(worker, state.jobId) > 0)) return [];
-    return readWaitingReasons(this.#client, state, { workers, names }, signal);
+    const seconds = (performance.now() - this.#queuedAt) / 1000;
+    return readWaitingReasons(this.#client, state, { workers, names, seconds }, signal);
   }
 }

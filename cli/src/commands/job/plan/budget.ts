@@ -20,6 +20,7 @@ import { wordsFor } from "../../../lab/words.ts";
 import { pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
+import { withInputNumbers } from "../record/task-numbers.ts";
 import { originsOf } from "../results/origins.ts";
 import { topUpFailure } from "../submit/top-up.ts";
 import { describeShortfall } from "../track/short.ts";
@@ -71,6 +72,8 @@ export interface Known extends Pick<EstimateOptions, "onWarning"> {
   /** Further tasks, whose results are reused. Undefined unless the results folder has a record. */
   readonly reused?: number | undefined;
   readonly rows?: InputRows | undefined;
+  /** The numbers by which the user knows the tasks, if the job runs only some inputs. */
+  readonly indexes?: readonly number[] | undefined;
   /** Whether the command stays with the job, which may then be posted while trial tasks still run. */
   readonly mayPostEarly?: boolean | undefined;
   /** Gets the results where measuring has computed them all, and the answer is no. */
@@ -89,11 +92,12 @@ export async function agreeOnBudget(
   inputs: () => TaskInputs,
   options: JobOptions &
     Pick<WaitingOptions, "check"> & { readonly stream?: boolean; readonly native?: boolean | undefined },
-  { taskCount, reused, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
+  { taskCount, reused, rows, indexes, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
   const words = wordsFor(context);
   const { isDeterministic, stepsPerSecond } = program.traits;
+  const numbered = (measured: Measurement | undefined) => withInputNumbers(measured, indexes);
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   // Reused results show that the program works, and the tasks that remain may be just those that always fail.
@@ -111,9 +115,9 @@ export async function agreeOnBudget(
     onTrialAwaited: (needed) =>
       context.out.note(describeTrialWait(needed, options.budget !== undefined, words), "status"),
     onTrialEnded: (measured, expected) => {
-      requireAble(measured, isUnseen, "posted");
+      requireAble(numbered(measured), isUnseen, "posted");
       context.out.note(describeTrialEnd(measured, expected, words), "plan");
-      warn(describeFailures(measured));
+      warn(describeFailures(numbered(measured)));
       warnOfResults(measured);
       warn(describeSlowness(measured));
     },
@@ -132,8 +136,8 @@ export async function agreeOnBudget(
       budget: options.budget,
       onMeasuring: showMeasuring(context, mayPostEarly, options),
       onMeasured: (measured) => {
-        requireAble(measured, isUnseen);
-        warn(describeFailures(measured));
+        requireAble(numbered(measured), isUnseen);
+        warn(describeFailures(numbered(measured)));
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
@@ -184,13 +188,14 @@ export async function agreeOnBudget(
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
-  const warnings = warningsOf(estimate, client);
+  const warnings = warningsOf({ ...estimate, measured: numbered(estimate.measured) }, client);
   const usual = trusted ?? long ?? (context.verbose ? planLines(shown, readerOf(context)) : short(shown, budget));
   const plan = words.isLab && usual !== long ? labPlan(shown, names) : usual;
   context.out.note([plan, ...warnings].join("\n\n"), "plan");
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
-  for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
-  requireAble(estimate.measured, isUnseen);
+  for (const [task, origin] of rows ? await originsOf(rows, failed) : [])
+    context.out.note(`task ${indexes?.[task] ?? task} is ${origin}`);
+  requireAble(numbered(estimate.measured), isUnseen);
   warn(shortfall);
   for (const { message } of estimate.notices ?? []) onWarning?.(message);
   const isSound = warnings.length === 0;

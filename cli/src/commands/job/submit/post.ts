@@ -20,7 +20,7 @@ import type { InputsBar } from "./inputs-bar.ts";
 import { postingStore } from "./unfinished.ts";
 
 export interface JobOrder
-  extends Pick<Known, "rows" | "reused" | "takeOwn" | "mayPostEarly">,
+  extends Pick<Known, "rows" | "indexes" | "reused" | "takeOwn" | "mayPostEarly">,
     Pick<PostingHooks, "review">,
     Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;

@@ -29,6 +29,7 @@ import { disputesText, openDisputes } from "./disputes.ts";
 import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
 import { countTasks, isInStream, readStream, stateOfStream } from "./task-stream.ts";
+import { isComputedUnclaimed } from "./whereabouts.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
@@ -70,7 +71,8 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     ...(disputes.length > 0 && { disputes }),
     ...(stream && { stream: stream.value }),
   };
-  const circumstances = { name, postedTime, windowEnd, guarantee, family, leases, names, now };
+  const mayRun = await isComputedUnclaimed(context, job.client, names.withStop(state), { names, now, leases });
+  const circumstances = { name, postedTime, windowEnd, guarantee, family, leases, names, now, mayRun };
   const text = (wordsFor(context).isLab ? describeInLab : describeState)(state, circumstances) + disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
@@ -100,8 +102,8 @@ async function describeStream(context: Context, conun: Conun, job: Job, names: N
   return { text, value: { name, state, jobs, tasks, spent: stream.spent } };
 }
 
-function progressText({ total, done, running, waiting }: QueuedJob["tasks"]): string {
-  const counts = { done, running, waiting, "stopped without a result": total - done - running - waiting };
+function progressText({ total, done, running, waiting }: QueuedJob["tasks"], unclaimed = "waiting"): string {
+  const counts = { done, running, [unclaimed]: waiting, "stopped without a result": total - done - running - waiting };
   const parts = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
   return parts.join(", ");
 }
@@ -126,15 +128,17 @@ interface Circumstances {
   readonly leases: readonly Lease[];
   readonly names: Names;
   readonly now: number;
+  /** Whether a machine computes tasks that it has not claimed yet. */
+  readonly mayRun: boolean;
 }
 
-function progressRows(state: JobState, { leases, names, now }: Circumstances): Row[] {
+function progressRows(state: JobState, { leases, names, now, mayRun }: Circumstances): Row[] {
   const actual = names.withStop(state);
   const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
   const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
   return [
     ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
-    ["progress", progressText(taskCounts(actual, now, leases))],
+    ["progress", progressText(taskCounts(actual, now, leases), mayRun ? "running or waiting" : "waiting")],
     ["leased batches", leased.join(", ") || undefined],
   ];
 }

@@ -41,7 +41,7 @@ export async function explainCommand(
   const explanation = await job.explain(task, { signal: context.signal });
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
-  const { rows, ...whereabouts } = await whereaboutsOf(context, job, batch);
+  const { rows, mayRun, ...whereabouts } = await whereaboutsOf(context, job, batch);
   const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, context.signal) : [];
   const { stopped, reasons } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
@@ -54,11 +54,12 @@ export async function explainCommand(
   const names = await readNames(job.client, context.signal);
   const { isLab, ending: endingText } = wordsFor(context);
   const where = task === index ? "" : ` (${task} ${isLab ? "of this job" : "on the chain"})`;
+  const unclaimed = stopped ? "stopped" : mayRun ? "running or waiting" : undefined;
   const stageRows: Row[] = isLab
-    ? [["stage", stopped ? "stopped" : labStage(stage)]]
+    ? [["stage", unclaimed ?? labStage(stage)]]
     : [
         ["guarantee", guarantee && guaranteeText(guarantee, job.spec, names)],
-        ["stage", stopped ? "stopped" : stage],
+        ["stage", unclaimed ?? stage],
         ["waiting for", stopped ? undefined : waitsFor],
       ];
   context.out.result(

@@ -4,7 +4,7 @@ import type { CheckProgress, Job, LongRunState, Progress, TaskResult, WrongResul
 import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
 import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
-import { isProvable } from "@conun/sdk/protocol";
+import { decodeExtension, isProvable } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
@@ -264,8 +264,9 @@ export class JobScreen implements Disposable {
     const isShort = await this.#explainBudget(job);
     const obstacles = await obstaclesOf(this.#conun, job, signal);
     if (obstacles.length === 0 && (isShort || this.#queued !== undefined)) return;
-    const isTrusted = (await job.guarantee({ signal })).kind === "pool";
-    const usual = `workers ${isTrusted ? "download the program" : "compute"} before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
+    // The runner reads the reports of a pool's machines, and says why if none of them takes the job.
+    if (obstacles.length === 0 && (wordsFor(this.context).isLab || decodeExtension(job.spec).pool !== 0)) return;
+    const usual = `workers compute before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(
       `No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`,
       obstacles.length === 0 ? "status" : undefined,

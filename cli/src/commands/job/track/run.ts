@@ -22,6 +22,7 @@ import { comparisonOf } from "../containers/compare.ts";
 import { loggedIn } from "../logs/logged.ts";
 import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
+import { withInputsNamed } from "../record/task-numbers.ts";
 import { describeRepost } from "../reposts.ts";
 import { exclusionWarnings, renumbered } from "../results/exclusions.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
@@ -90,12 +91,13 @@ export async function showRun(
   let hasUnchallenged = false;
   let hasShownLog = sink.showsLogs === true;
   const warn = runNotes(context, client);
+  const indexOf = (task: number): number | undefined => sink.indexOf?.(task);
   let mayTopUp = settle && !revealed && settings.hasTrial !== true;
   const write = async (result: TaskResult, source: Job): Promise<void> => {
     await sink.write(result, source);
     if (!hasShownLog && result.log?.length) {
       hasShownLog = true;
-      screen.note(`task ${sink.indexOf?.(result.index) ?? result.index} failed; ${quotedEnd(result.log)}`);
+      screen.note(`task ${indexOf(result.index) ?? result.index} failed; ${quotedEnd(result.log)}`);
     }
     if (!mayTopUp || result.kind !== "halted" || result.code !== 0) return;
     mayTopUp = false;
@@ -120,7 +122,16 @@ export async function showRun(
         return write(event.result, event.job);
       case "verdict":
         if (event.verdict.outcome === "disputed") sink.onDisputed?.();
-        return warn(event);
+        return warn({
+          ...event,
+          verdict: { ...event.verdict, message: withInputsNamed(event.verdict.message, indexOf) },
+        });
+      case "wrong": {
+        const results = event.results.map((one) =>
+          one.jobId === job.id ? { ...one, tasks: one.tasks.map((task) => indexOf(task) ?? task) } : one,
+        );
+        return warn({ ...event, results });
+      }
       case "complete":
         screen.complete();
         return sink.complete?.();
@@ -145,8 +156,10 @@ export async function showRun(
       case "released": {
         screen.finalAt = settledBy(client, event.windowEnd);
         const standing = { ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged };
-        const isPlain = wordsFor(context).isLab && !hasUnchallenged && event.checks.unchecked === 0;
-        const text = isPlain ? labLeavingText(standing, job.spec.resolver === NOBODY) : leavingText(standing);
+        const isFinal = job.spec.resolver === NOBODY;
+        // In a pool, a verdict has warned of unchecked results.
+        const isPlain = wordsFor(context).isLab && !hasUnchallenged && (isFinal || event.checks.unchecked === 0);
+        const text = isPlain ? labLeavingText(standing, isFinal) : leavingText(standing);
         if (text === undefined) return;
         const isRoutine = event.refund !== "requester" && !hasUnchallenged && event.checks.unchecked === 0;
         return screen.note(text, isRoutine ? "status" : undefined);

@@ -1,20 +1,24 @@
 /** Which machine has a task, or why none takes it. */
 import { duration, type Row } from "@conun/cli-kit";
-import type { BatchState, Job } from "@conun/sdk";
+import { type BatchState, type Client, getJob, type Job, type JobState } from "@conun/sdk";
 import {
   chainTime,
   describeMachineState,
   describeReason,
   type HeardWorker,
   hearWorkers,
+  type Lease,
   leasesOf,
   liveClaims,
   type Machine,
+  type Names,
   Roster,
   readNames,
   readWaitingReasons,
   stageText,
   stateOf,
+  taskCounts,
+  unclaimedInHand,
   type WaitingReason,
   waitingAdvice,
   whyUnclaimable,
@@ -34,6 +38,8 @@ export interface Whereabouts {
   readonly leases?: readonly Holder[];
   readonly reasons: readonly WaitingReason[];
   readonly rows: readonly Row[];
+  /** Whether a machine computes unclaimed tasks of its job. Its report does not say which. */
+  readonly mayRun?: boolean;
 }
 
 const labelled = (label: string, lines: readonly string[]): Row[] =>
@@ -46,6 +52,25 @@ const holderOf = (worker: HeardWorker): Holder => ({
 });
 
 const holderText = (holder: Holder): string => `${holder.name} (${describeMachineState(holder)})`;
+
+async function workersFor(context: Context, client: Client, { spec }: JobState, names: Names): Promise<HeardWorker[]> {
+  const { storage = [] } = await networkOf(context);
+  const known = await new Roster(client).workersOf(decodeExtension(spec).pool, names, context.signal);
+  return hearWorkers(known, names, storage, context.signal);
+}
+
+/** Whether a machine reports that it computes tasks of a job that wait by the chain. */
+export async function isComputedUnclaimed(
+  context: Context,
+  client: Client,
+  state: JobState,
+  { names, now, leases }: { readonly names: Names; readonly now: number; readonly leases: readonly Lease[] },
+): Promise<boolean> {
+  if (taskCounts(state, now, leases).waiting === 0) return false;
+  // The description is worth having without the reports.
+  const workers = await workersFor(context, client, state, names).catch(() => []);
+  return unclaimedInHand(state, workers, now, leases).size > 0;
+}
 
 export async function whereaboutsOf(
   context: Context,
@@ -66,19 +91,26 @@ export async function whereaboutsOf(
     return { stopped: true, claims: [], reasons: [], rows: [["because", why]] };
   }
   if (stage === "waiting") {
-    const known = await new Roster(client).workersOf(decodeExtension(state.spec).pool, names, signal);
-    const workers = await hearWorkers(known, names, storage, signal);
-    const leased = (await leasesOf(client, state, signal)).filter((lease) => lease.batch === batch.batch);
-    const leases = workers.filter(({ operator }) => leased.some((lease) => lease.operator === operator)).map(holderOf);
-    if (leases.length > 0) {
-      return { stopped: false, claims: [], leases, reasons: [], rows: labelled("leased by", leases.map(holderText)) };
+    const workers = await workersFor(context, client, state, names);
+    const leases = await leasesOf(client, state, signal);
+    const leased = leases.filter((lease) => lease.batch === batch.batch);
+    const holders = workers.filter(({ operator }) => leased.some((lease) => lease.operator === operator)).map(holderOf);
+    if (holders.length > 0) {
+      const rows = labelled("leased by", holders.map(holderText));
+      return { stopped: false, claims: [], leases: holders, reasons: [], rows };
     }
-    const reasons = await readWaitingReasons(client, state, { workers, names, batch: batch.batch }, signal);
+    const seconds = now - (await getJob(client, { jobId: state.jobId, signal })).postedAt;
+    const reasons = await readWaitingReasons(client, state, { workers, names, seconds, batch: batch.batch }, signal);
+    const early = [...unclaimedInHand(state, workers, now, leases)].map(([operator]) => names.label(operator));
     const rows = [
+      ...labelled(
+        "may run on",
+        early.map((name) => `${name}, which computes tasks of this job before it claims them`),
+      ),
       ...labelled("because", reasons.map(describeReason)),
       ...labelled("what to do", waitingAdvice(state, reasons, names)),
     ];
-    return { stopped: false, claims: [], reasons, rows };
+    return { stopped: false, claims: [], reasons, rows, mayRun: early.length > 0 };
   }
   const live = liveClaims(batch, now);
   const holders = await hearWorkers(live, names, storage, signal);
