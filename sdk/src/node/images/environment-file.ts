@@ -9,6 +9,7 @@ import { parseRequirements, withoutSecrets } from "../requirements/declared.ts";
 import { channelOf, channelsOf, packageUrlOf } from "./conda-channels.ts";
 import type { Environment } from "./environment.ts";
 import { isExplicitList, parseExplicitList, requirePlatform } from "./explicit-list.ts";
+import { sidePythonIn } from "./side-python.ts";
 import { platformFor, type TargetedOptions } from "./target.ts";
 
 /** An export pins these to the exporting machine's system. They serve only compilers. */
@@ -79,7 +80,7 @@ export async function readEnvironmentFile(path: string, options: TargetedOptions
     requiresPython: undefined,
     conda,
     cuda: process.env.CONDA_OVERRIDE_CUDA || options.target?.cuda,
-    file: { path, channels, explicit: urls, variables, failed },
+    file: { path, channels, explicit: urls, sidePython: sidePythonIn(text), variables, failed },
   };
 }
 

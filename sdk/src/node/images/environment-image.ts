@@ -11,6 +11,7 @@ import type { LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import { modelLayers } from "./models/layers.ts";
 import { packageLayers } from "./package-layers.ts";
+import { sidePythonLayers } from "./side-python.ts";
 import { PYTHON_STARTUP, SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { ACTIVATED } from "./system-layers.ts";
 import { platformFor, type TargetedOptions } from "./target.ts";
@@ -25,13 +26,16 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const models = await modelLayers(options);
   const hasWheels = environment.listed.length > 0;
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];
-  const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
+  const platform = platformFor(options);
+  const base = await condaBase(environment, { platform, interpreter }, options);
+  const sidePython = environment.file?.sidePython;
+  const side = sidePython === undefined ? [] : await sidePythonLayers(sidePython, platform, options);
   const packages = await packageLayers(environment, base, [], options);
   const hasPython = base.version !== "";
   const text = packages.variables.length > 0 ? GPU_STARTUP : PYTHON_STARTUP;
   const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(text)]]))] : [];
   const variables = [...packages.variables, ...models.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)];
-  return withLayers(base.image, [...packages.layers, ...startup, ...models.layers, ...data], {
+  return withLayers(base.image, [...side, ...packages.layers, ...startup, ...models.layers, ...data], {
     Env: await variablesOf(base.image, variables),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",

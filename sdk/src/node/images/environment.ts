@@ -22,6 +22,8 @@ export interface Environment extends Requirements {
     readonly channels: readonly string[];
     /** The URLs of the packages in `conda`, if the file is an explicit list. Nothing can be added to them. */
     readonly explicit?: readonly string[] | undefined;
+    /** The version of a Python that is installed apart from the packages. */
+    readonly sidePython?: string | undefined;
     /** As NAME=VALUE. */
     readonly variables: readonly string[];
     /** The error if the conda packages cannot be installed. */
