@@ -1,7 +1,6 @@
 /** Posts the jobs of a session, each of one task. */
 import { randomBytes } from "node:crypto";
-import { findPool, type Job, type LoadedProgram } from "@conun/sdk";
-import { getNetworkPool } from "@conun/sdk/internal/pools";
+import type { Job, LoadedProgram } from "@conun/sdk";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
@@ -15,6 +14,7 @@ import { programName } from "../record/program-name.ts";
 import { updateRecord } from "../record/record.ts";
 import { forgetCheckpoint } from "../submit/checkpoint.ts";
 import { type JobOrder, postJob } from "../submit/post.ts";
+import { poolOf } from "./machines.ts";
 import type { MapArguments } from "./protocol.ts";
 
 const KEPT_PROGRAMS = 64;
@@ -32,9 +32,7 @@ export class Poster {
     const conun = this.#conun;
     const { client } = conun;
     const { signal } = context;
-    const pool = await (given.pool === undefined
-      ? getNetworkPool(client, signal)
-      : findPool(client, { pool: given.pool, signal }));
+    const pool = await poolOf(client, given.pool, signal);
     const checked = await checkedOptions(context, program, given, { pool: pool !== undefined });
     const isTrusted = pool !== undefined && (await readNames(client, signal)).isTrusted(pool.id);
     const options = { ...checked, wait: false, ...(isTrusted && { inStream: this.#stream }) };

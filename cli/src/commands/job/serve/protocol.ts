@@ -5,12 +5,24 @@ import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import type { MapCommandOptions } from "../map.ts";
 
-/** `arguments` are those of `job map`, for one task and with `--out`. */
-const requestSchema = z.object({ id: z.int(), arguments: z.array(z.string()) });
+const requestSchema = z.union([
+  // `arguments` are those of `job map`, for one task and with `--out`.
+  z.object({ id: z.int(), arguments: z.array(z.string()) }),
+  // Asks for the machines of a pool; null is the network's.
+  z.object({ id: z.int(), machinesOf: z.string().nullable() }),
+]);
 export type ServeRequest = z.infer<typeof requestSchema>;
 
-/** Each line also has its request's `id`. A request ends with `confirmed`, with `failed`, or with the process. */
+export interface MachineSize {
+  readonly threads: number;
+  /** Bytes. */
+  readonly memory: number;
+  readonly gpus: number;
+}
+
+/** Each line also has its request's `id`. A request ends with `confirmed`, `machines` or `failed`, or with the process. */
 export type ServeEvent =
+  | { readonly event: "machines"; readonly machines: readonly MachineSize[] }
   | { readonly event: "note"; readonly note: string }
   | { readonly event: "posted"; readonly jobId: string }
   /** The task has succeeded, and its result is in the folder, which is not touched again. */

@@ -44,8 +44,12 @@ async function answer(session: Session, request: ServeRequest, newCommandLine: (
     process.stdout.write(`${JSON.stringify({ id: request.id, ...event })}\n`);
   };
   try {
-    await session.run(parseMapArguments(newCommandLine(), request.arguments), send);
-    send({ event: "confirmed" });
+    if ("machinesOf" in request) {
+      send({ event: "machines", machines: await session.machines(request.machinesOf ?? undefined) });
+    } else {
+      await session.run(parseMapArguments(newCommandLine(), request.arguments), send);
+      send({ event: "confirmed" });
+    }
   } catch (error) {
     const { code, message, hint } = describeError(error);
     if (!session.signal.aborted) send({ event: "failed", code, message, hint });

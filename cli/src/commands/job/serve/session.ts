@@ -12,8 +12,9 @@ import { postingFailed } from "../results/collect.ts";
 import { cancelJob } from "../settle/cancel.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { Followers } from "./followers.ts";
+import { machineSizes } from "./machines.ts";
 import { Poster } from "./poster.ts";
-import type { MapArguments, ServeEvent } from "./protocol.ts";
+import type { MachineSize, MapArguments, ServeEvent } from "./protocol.ts";
 import { Receiver } from "./receiver.ts";
 import { Slots } from "./slots.ts";
 
@@ -53,6 +54,11 @@ export class Session {
   end(failure?: unknown): void {
     this.failure ??= failure;
     this.#ended.abort();
+  }
+
+  machines(pool: string | undefined): Promise<MachineSize[]> {
+    const read = survivingOutages(({ signal }) => machineSizes(this.#conun.client, pool, signal));
+    return read({ ...this.#context, signal: this.signal });
   }
 
   /** Resolves when the chain has the job's result. If it rejects, it leaves no task running. */
