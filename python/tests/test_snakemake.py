@@ -92,17 +92,17 @@ class Plugin(unittest.TestCase):
     def test_limits_of_a_group(self):
         jobs = [Job(4, mem_mb=5, disk_mb=3000, runtime=2), Job(mem_mb=900, runtime=3, gpu=2, gpu_mem_mb=8000)]
         expected = "--threads=4 --memory=900 --disk=3001 --seconds=300 --gpus=2 --gpu-memory=8000"
-        self.assertEqual(resource_flags(jobs, 10), expected.split())
+        self.assertEqual(resource_flags(jobs, 10, []), expected.split())
 
     def test_models_of_a_group(self):
         jobs = [Job(conun_models="c/d, a/b"), Job(), Job(conun_models="a/b")]
         self.assertEqual(model_flags(jobs), ["--models=a/b", "--models=c/d"])
 
     def test_default_limits(self):
-        flags = resource_flags([Job(input=(), mem_mb=5, disk_mb=50_000)], 0)
+        flags = resource_flags([Job(input=(), mem_mb=5, disk_mb=50_000)], 0, [])
         self.assertEqual(flags, ["--threads=1", "--memory=256", "--disk=2048"])
         with self.assertRaisesRegex(WorkflowError, "gpu of rule align must be a whole number"):
-            resource_flags([Job(gpu="a100:1")], 0)
+            resource_flags([Job(gpu="a100:1")], 0, [])
 
     def test_mounted_inputs_stay_unless_the_workflow_makes_them(self):
         job = Job(input=["/mnt/genomes/ref.fa", "/mnt/genomes/ref.idx", "/mnt/genomes2/a", "mnt/genomes/b"])

@@ -17,7 +17,7 @@ describeSnakemake("Snakemake's rules on workers", ["pc1"], (newWorkspace) => {
     expect(diff.status, diff.stdout).to.equal(0);
     expect(read("benchmark.tsv")).to.match(/^s\t.*\n\d.*\n\d.*\n$/);
     expect(statSync(join(folder, "out/script")).mode & 0o222).to.equal(0);
-    expect(exists("undeclared")).to.equal(false);
+    expect(exists("undeclared")).to.equal(true);
     const again = await succeeded(startPython(laptop, folder, [...ON_CONUN, "out/joined", "out/run"]));
     expect(again.log).to.contain("Nothing to be done");
   });

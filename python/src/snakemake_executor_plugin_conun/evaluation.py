@@ -54,7 +54,11 @@ def may_read_files(job: Any) -> bool:
         return True
     finally:
         sys.setprofile(profiler)
-    values = [*params, *resources_in_task(job, resources)]
+    # A command gets the size that a local run would give it.
+    shown = [
+        name for name in skipped - {"tmpdir"} if f"{{resources.{name.removesuffix('_mb')}" in (rule.shellcmd or "")
+    ]
+    values = [*params, *resources_in_task(job, resources), *(resources.get(name) for name in shown)]
     return bool(system_calls) or any(isinstance(value, TBDString) for value in values)
 
 

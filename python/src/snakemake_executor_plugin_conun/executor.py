@@ -5,10 +5,10 @@ import random
 import shutil
 import tempfile
 import threading
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 from snakemake_interface_common.exceptions import WorkflowError
 from snakemake_interface_executor_plugins.executors.base import SubmittedJobInfo
@@ -17,22 +17,16 @@ from snakemake_interface_executor_plugins.executors.remote import RemoteExecutor
 from conun.errors import ConunError
 
 from .evaluation import evaluate_next_task
+from .machines import Machine, limit_threads
 from .pickling import pickled_call
 from .refusals import require_runnable, require_usable_settings
 from .resources import with_resource_names
-from .results import RESULT, Declared, declared_by, internal_files, members_of, remove_files, take_logs, take_outputs
-from .session import Request, Session, SessionEnded
+from .results import RESULT, declared_by, internal_files, members_of, remove_files, take_logs, take_outputs
+from .sent_files import describe_unsent, listed
+from .session import Request, RequestFailed, Session, SessionEnded
 from .settings import ExecutorSettings
-from .task import write_task
-
-
-class Task(NamedTuple):
-    # Of `conun job map`.
-    arguments: list[str]
-    declared: Declared
-    folder: Path
-    # The group's jobs that are left for later tasks.
-    later: list[Any]
+from .task import Task, write_task
+from .undeclared import FOLDER, take_undeclared
 
 
 class Executor(RemoteExecutor):  # type: ignore[misc]
@@ -44,13 +38,19 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             require_runnable(job)
         for rule in {job.rule for job in jobs if job.is_run}:
             pickled_call(rule, {})
+        # Jobs of one rule get the same warnings.
+        self._warn = functools.cache(self.logger.warning)
         try:
-            # Jobs of one rule get the same warnings.
-            self._session = Session(warn=functools.cache(self.logger.warning), on_failure=self._end_run)
+            self._session = Session(warn=self._warn, on_failure=self._end_run)
         except ConunError as error:
             raise WorkflowError(str(error)) from error
         self._threads = ThreadPoolExecutor(self.workflow.resource_settings.nodes)
         self._is_cancelled = False
+        self._machines: list[Machine] = []
+        # The flags of pinned lists that could not be installed.
+        self._failed_images: set[str] = set()
+        # By rule, because the names of such files differ between its jobs.
+        self._warned_of_undeclared: set[str] = set()
         # The Snakefile's functions need not be thread-safe.
         self._evaluating = threading.Lock()
         # A status check only looks at this process's threads.
@@ -73,47 +73,81 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self.workflow.async_run(member.check_protected_output())
         try:
             self.workflow.async_run(job.remove_existing_output())
-            task = self._next_task(job, members_of(job), internal)
+            task, later = self._next_task(job, members_of(job), internal)
             self.printjob(job)
         except Exception as error:
             self.logger.error(f"Job {job.jobid} ({job.name}) failed: {error}")
             self.report_job_error(info)
             return
-        info.aux = {"internal": internal, "run": self._threads.submit(self._run, info, task, internal)}
+        info.aux = {"internal": internal, "run": self._threads.submit(self._run, info, task, later, internal)}
         self.report_job_submission(info)
 
-    def _next_task(self, job: Any, pending: list[Any], internal: set[Any]) -> Task:
+    def _next_task(self, job: Any, pending: list[Any], internal: set[Any]) -> tuple[Task, list[Any]]:
+        """With the group's jobs that are left for later tasks."""
         folder = Path(tempfile.mkdtemp(dir=self.tmpdir))
         with self._evaluating:
             jobs = evaluate_next_task(pending)
+            if not self._machines and any(one.threads > 1 for one in jobs):
+                self._machines = self._session.machines(self._settings.pool)
+                limit_threads(self.workflow, self._machines)
+                jobs = evaluate_next_task(pending)
             later = [one for one in pending if one not in jobs]
             declared = declared_by(jobs, internal - {path for one in later for path in one.input})
-            return Task(write_task(job, jobs, declared, self._settings, folder), declared, folder, later)
+            task = write_task(job, jobs, declared, self._settings, self._machines, folder)
+        if task.sent.too_large:
+            self._warn(
+                f"Rule {job.name} names {listed(task.sent.too_large)}, which has too much to be sent unasked. "
+                "If the job reads more of it than its inputs, add that to the rule's `input:`."
+            )
+        return task, later
 
-    def _run(self, info: Any, task: Task, internal: set[Any]) -> None:
+    def _run(self, info: Any, task: Task, later: list[Any], internal: set[Any]) -> None:
         is_checked = random.SystemRandom().random() < self._settings.check
         try:
             self._run_task(info, task, is_checked)
-            while task.later:
-                task = self._next_task(info.job, task.later, internal)
+            while later:
+                task, later = self._next_task(info.job, later, internal)
                 self._run_task(info, task, is_checked)
         finally:
             remove_files(internal)
 
     def _run_task(self, info: Any, task: Task, is_checked: bool) -> None:
         result = task.folder / "results" / RESULT
-        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", "--compare-ignore=logs/*"]
+        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", f"--compare-ignore=logs/*,{FOLDER}/*"]
 
         def on_posted(job_id: str) -> None:
             info.external_jobid = job_id
             self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is CONUN job {job_id}.")
 
+        def warn_of_undeclared(text: str) -> None:
+            if info.job.name not in self._warned_of_undeclared:
+                self._warned_of_undeclared.add(info.job.name)
+                self.logger.warning(f"Job {info.job.jobid} ({info.job.name}) {text}")
+
         try:
-            self._session.run([*receiving, *task.arguments], Request(info.job, on_posted))
+            self._run_in_first_image(info.job, task, receiving, on_posted)
             take_outputs(result, task.declared)
+            take_undeclared(result, task.expected, warn_of_undeclared)
+        except RequestFailed as error:
+            if error.code != "TASKS_FAILED":
+                raise
+            raise WorkflowError(f"{error}{describe_unsent(task.jobs, task.sent.paths)}") from error
         finally:
             take_logs(result, task.declared)
             shutil.rmtree(task.folder, ignore_errors=True)
+
+    def _run_in_first_image(self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str], None]) -> None:
+        """Like Snakemake, it falls back from a pinned list to the environment file."""
+        *pinned, last = task.images
+        for image in set(pinned) - self._failed_images:
+            try:
+                return self._session.run([image, *receiving, *task.arguments], Request(job, on_posted))
+            except RequestFailed as error:
+                if error.code != "IMAGE_BUILD_FAILED":
+                    raise
+                self._failed_images.add(image)
+                self._warn(f"Rule {job.name} gets other versions than its pin file lists. {error}")
+        return self._session.run([last, *receiving, *task.arguments], Request(job, on_posted))
 
     async def check_active_jobs(self, active_jobs: list[Any]) -> AsyncIterator[Any]:
         for info in active_jobs:

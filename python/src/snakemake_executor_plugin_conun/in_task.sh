@@ -11,9 +11,14 @@ make_parent() { mkdir -p -- "$(dirname -- "$1")"; }
 # Inputs are copied, because tar, find, gzip and others treat links differently from files.
 copy_input() {
   make_parent "$2"
-  cp -RTf -- "$1" "$2"
+  cp -RTf --preserve=timestamps -- "$1" "$2"
   chmod -R u+w -- "$2"
 }
+
+# All inputs have the same time, which would hide an outdated index from the tool that reads it.
+make_older() { touch -t 199001010000 -- "$1"; }
+
+append_to_path() { [ ! -d "$1" ] || PATH="$PATH:$1"; }
 
 # A result cannot contain links.
 resolve_links() {
@@ -49,9 +54,36 @@ return_output() {
   mv -- "$1" "$2"
 }
 
+declare -A expected=()
+expect() {
+  local path
+  for path in "${@:2}"; do expected["$1 $path"]=1; done
+}
+
+starts_with_any() {
+  local start
+  for start in "${@:2}"; do [[ $1 != "$start"* ]] || return 0; done
+  return 1
+}
+
+# return_undeclared MOST START...: lists the other files that the job has written, and returns the expected ones.
+return_undeclared() {
+  local path count=0
+  for path in **; do
+    [[ -f $path && ! -L $path && $path -nt $0 && $path != .snakemake/* && $path != *__pycache__/* ]] || continue
+    [ -z "${expected["declared $path"]-}" ] || continue
+    [ $count != 0 ] || mkdir -p /out/undeclared
+    if [ -n "${expected["named $path"]-}" ] || starts_with_any "$path" "${@:2}"; then
+      mv -- "$path" /out/undeclared/$count
+    fi
+    printf '%s\0' "$path" >>/out/undeclared/names
+    ((++count < $1)) || break
+  done
+}
+
 # A failed task returns its files only if they fit into 10 MiB.
 shrink_result() {
-  rm -rf /out/outputs
+  rm -rf /out/outputs /out/undeclared
   local logs=(/out/logs/*)
   for log in "${logs[@]}"; do
     tail -c $((8000000 / ${#logs[@]})) "$log" >/tmp/log-end && mv /tmp/log-end "$log"

@@ -29,16 +29,32 @@ def sent_inputs(job: Any) -> list[str]:
     return [path for path in job.input if not is_mounted(path, job)]
 
 
-def relocated(value: Any, paths: list[str]) -> Any:
-    """The value as a task needs it, if it is one of these paths or the start of one, such as an index's prefix."""
+def workflow_folders(job: Any) -> list[str]:
+    """The absolute paths that belong to the workflow. `source_path()` gives files in the caches."""
+    workflow = job.rule.workflow
+    folders = [os.getcwd(), workflow.basedir, workflow.sourcecache.cache_path, workflow.sourcecache.runtime_cache_path]
+    absolute = {os.path.abspath(folder) for folder in folders}
+    return sorted(folder for folder in absolute if folder != "/" and not MOUNT.match(folder))
+
+
+def with_task_paths(text: str, folders: list[str]) -> str:
+    if not folders:
+        return text
+    return re.sub(rf"(?<![\w/.])(?=(?:{'|'.join(map(re.escape, folders))})(?![\w.-]))", ROOT, text)
+
+
+def relocated(value: Any, paths: list[str], folders: list[str]) -> Any:
+    """The value as a task needs it. It may be one of these paths or its start, or contain paths in these folders."""
     if type(value) in (list, tuple):
-        return type(value)(relocated(item, paths) for item in value)
+        return type(value)(relocated(item, paths, folders) for item in value)
+    if type(value) is dict:
+        return {key: relocated(item, paths, folders) for key, item in value.items()}
     if isinstance(value, Path):
-        return Path(relocated(str(value), paths))
+        return Path(relocated(str(value), paths, folders))
     if not isinstance(value, str):
         return value
     is_moved = os.path.isabs(value) and value != "/" and any(path.startswith(value) for path in paths)
-    return task_path(value) if is_moved else str(value)
+    return task_path(value) if is_moved else with_task_paths(str(value), folders)
 
 
 def files_in(path: Path) -> list[Path]:

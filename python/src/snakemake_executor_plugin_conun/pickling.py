@@ -3,8 +3,9 @@
 import io
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
-from types import CodeType, FunctionType
+from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 import cloudpickle
@@ -14,7 +15,13 @@ from conun.modules import is_library
 
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+    def __init__(self, file: io.BytesIO) -> None:
+        super().__init__(file)
+        # Those that the values need when they are loaded.
+        self.modules: set[str] = set()
+
     def reducer_override(self, value: Any) -> Any:
+        self.modules.add(value.__name__ if isinstance(value, ModuleType) else str(getattr(value, "__module__", "")))
         if isinstance(value, FunctionType | type) and value.__module__ is None:
             # The Snakefile defines it. It would be sent as a name in `snakemake.workflow`.
             value.__module__ = "__main__"
@@ -39,6 +46,21 @@ def formatted_names(code: CodeType) -> set[str]:
     return names - {*code.co_varnames, *code.co_cellvars}
 
 
+def constants_in(code: CodeType) -> Iterator[str]:
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from constants_in(constant)
+        elif isinstance(constant, str):
+            yield constant
+
+
+def texts_of(rule: Any) -> list[str]:
+    """The strings in a `run:` block, and those of the Snakefile's variables that it uses."""
+    code, variables = rule.run_func.__code__, rule.run_func.__globals__
+    used = [variables.get(name) for name in sorted({*code.co_names, *formatted_names(code)})]
+    return [*constants_in(code), *(value for value in used if isinstance(value, str))]
+
+
 def send_own_modules_by_value(folders: list[Path]) -> None:
     prefixes = tuple(f"{folder}/" for folder in folders)
     for name, module in list(sys.modules.items()):
@@ -47,15 +69,16 @@ def send_own_modules_by_value(folders: list[Path]) -> None:
             cloudpickle.register_pickle_by_value(module)
 
 
-def pickled_call(rule: Any, arguments: dict[str, Any]) -> bytes:
-    """For `run` in in_task.py."""
+def pickled_call(rule: Any, arguments: dict[str, Any]) -> tuple[bytes, set[str]]:
+    """For `run` in in_task.py, with the modules that it refers to."""
     function = rule.run_func
     names = sorted(formatted_names(function.__code__) & function.__globals__.keys())
     send_own_modules_by_value([Path.cwd(), Path(rule.workflow.basedir)])
     file = io.BytesIO()
+    pickler = Pickler(file)
     try:
-        Pickler(file).dump((function, {name: function.__globals__[name] for name in names}, arguments))
+        pickler.dump((function, {name: function.__globals__[name] for name in names}, arguments))
     except Exception as error:
         advice = "Pass what it needs as `params:`, or add `localrule: True`."
         raise WorkflowError(f"The `run:` block of rule {rule.name} cannot be sent: {error}. {advice}") from error
-    return file.getvalue()
+    return file.getvalue(), pickler.modules

@@ -1,6 +1,5 @@
 """What cannot run in a task."""
 
-import glob
 import os
 from typing import Any
 
@@ -8,6 +7,7 @@ from snakemake.common.tbdstring import TBDString
 from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
+from .pins import file_beside_environment
 from .settings import ExecutorSettings
 from .software import container_of
 
@@ -34,9 +34,8 @@ def software_obstacle(job: Any) -> str | None:
         return None
     if not hasattr(job.conda_env_spec, "file"):
         return "an installed conda environment instead of an environment file"
-    stem = glob.escape(os.path.splitext(job.conda_env_spec.file.get_path_or_uri(secret_free=True))[0])
-    extras = glob.glob(f"{stem}.post-deploy.sh") + glob.glob(f"{stem}.linux-*.pin.txt")
-    return f"the file {extras[0]}" if extras else None
+    script = file_beside_environment(job, ".post-deploy.sh")
+    return f"the post-deploy script {script.get_path_or_uri(secret_free=True)}" if script else None
 
 
 def waits_for_checkpoint_of_group(job: Any) -> bool:

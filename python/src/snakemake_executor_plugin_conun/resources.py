@@ -5,6 +5,8 @@ from typing import Any
 
 from snakemake_interface_common.exceptions import WorkflowError
 
+from .machines import Machine, granted_threads
+
 # Room for the shell and an interpreter, which a rule's figures do not count.
 MIN_MIB = 256
 DEFAULT_MIB = 2048
@@ -43,16 +45,18 @@ def model_flags(jobs: list[Any]) -> list[str]:
     return sorted({f"--models={name.strip()}" for names in lists for name in names.split(",") if name.strip()})
 
 
-def resource_flags(jobs: list[Any], input_bytes: int) -> list[str]:
+def resource_flags(jobs: list[Any], input_bytes: int, machines: list[Machine]) -> list[str]:
     """For jobs that run one after the other. An MB is granted as a MiB, since tools read `mem_mb` either way."""
     input_mib = math.ceil(input_bytes / 2**20)
     minutes = [amount(job, "runtime") for job in jobs]
+    memory = max(MIN_MIB, *(amount(job, "mem_mb", DEFAULT_MIB) for job in jobs))
+    gpus = max(amount(job, name) for job in jobs for name in ("gpu", "gpus", "nvidia_gpu"))
     limits = {
-        "threads": max(job.threads for job in jobs),
-        "memory": max(MIN_MIB, *(amount(job, "mem_mb", DEFAULT_MIB) for job in jobs)),
+        "threads": granted_threads(max(job.threads for job in jobs), memory, gpus, machines),
+        "memory": memory,
         "disk": input_mib + max(MIN_MIB, *(disk_mb(job, DEFAULT_MIB + DISK_PER_INPUT * input_mib) for job in jobs)),
         "seconds": 60 * sum(minutes) if all(minutes) else 0,
-        "gpus": max(amount(job, name) for job in jobs for name in ("gpu", "gpus", "nvidia_gpu")),
+        "gpus": gpus,
         "gpu-memory": max(amount(job, "gpu_mem_mb") for job in jobs),
     }
     return [f"--{name}={value}" for name, value in limits.items() if value]

@@ -17,6 +17,8 @@ from snakemake_interface_common.exceptions import WorkflowError
 from conun.launcher import find_command
 from conun.receiving import as_text
 
+from .machines import Machine
+
 KEPT_LINES = 200
 
 
@@ -24,15 +26,22 @@ class SessionEnded(Exception):
     """The job has no outcome, because the whole run is ending."""
 
 
+class RequestFailed(WorkflowError):  # type: ignore[misc]
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(message)
+        self.code = code
+
+
 @dataclass
 class Request:
     # Snakemake's job or group.
-    job: Any
-    on_posted: Callable[[str], None]
+    job: Any = None
+    on_posted: Callable[[str], None] = lambda _: None
     job_id: str = ""
     # The end of a failed task's log.
     log: str = ""
-    delivered: Future[None] = field(default_factory=Future)
+    # With the answer, if the request is a question.
+    delivered: Future[Any] = field(default_factory=Future)
 
     def describe(self, failure: dict[str, Any]) -> str:
         match failure["code"]:
@@ -74,6 +83,12 @@ class Session:
 
     def run(self, arguments: list[str], request: Request) -> None:
         """Takes the arguments of `conun job map`. Returns when the task has succeeded, and its result is in `--out`."""
+        self._send({"arguments": arguments}, request)
+
+    def machines(self, pool: str | None) -> list[Machine]:
+        return [Machine(**one) for one in self._send({"machinesOf": pool}, Request())]
+
+    def _send(self, fields: dict[str, Any], request: Request) -> Any:
         with self._writing:
             with self._changed:
                 if self._is_closed:
@@ -82,9 +97,9 @@ class Session:
                 number = next(self._ids)
                 self._requests[number] = request
             with contextlib.suppress(BrokenPipeError):
-                self._input.write(json.dumps({"id": number, "arguments": arguments}).encode() + b"\n")
+                self._input.write(json.dumps({"id": number, **fields}).encode() + b"\n")
                 self._input.flush()
-        request.delivered.result()
+        return request.delivered.result()
 
     def unconfirmed(self) -> list[Any]:
         """The jobs whose results were delivered, but have not been found on the chain."""
@@ -164,9 +179,12 @@ class Session:
                 request.on_posted(request.job_id)
             case "delivered":
                 request.delivered.set_result(None)
+            case "machines":
+                del self._requests[line["id"]]
+                request.delivered.set_result(line["machines"])
             case "confirmed":
                 del self._requests[line["id"]]
                 self._changed.notify_all()
             case "failed":
                 del self._requests[line["id"]]
-                request.delivered.set_exception(WorkflowError(request.describe(line)))
+                request.delivered.set_exception(RequestFailed(line["code"], request.describe(line)))

@@ -6,9 +6,7 @@ import inspect
 import io
 import os
 import pkgutil
-import re
 import shlex
-import sys
 import zipfile
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -22,11 +20,13 @@ from snakemake.utils import format as format_command
 from snakemake_interface_common.exceptions import WorkflowError
 
 from .evaluation import resources_in_task
-from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path
-from .pickling import pickled_call
+from .imports import modules_in_code, modules_in_script, modules_in_value
+from .mentions import literals_in, only_appended_in, own_paths, texts_in, words_in
+from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path, with_task_paths, workflow_folders
+from .pickling import pickled_call, texts_of
+from .software import PYTHON, interpreter_of
 
-PYTHON = f"python={sys.version_info.major}.{sys.version_info.minor}"
-HELPER = ["python", f"{TASK}/in_task.py"]
+HELPER = f"{TASK}/in_task.py"
 LANGUAGES = {
     "python": (script.PythonScript, ["python"]),
     "r": (script.RScript, ["Rscript", "--vanilla"]),
@@ -45,6 +45,16 @@ class Step:
     # Conda packages that the command needs.
     packages: list[str] = field(default_factory=list)
     mounts: list[str] = field(default_factory=list)
+    # Those of them that it only appends to.
+    appended: set[str] = field(default_factory=set)
+    # The Python modules that it imports.
+    modules: set[str] = field(default_factory=set)
+    # Commands that run before it.
+    setup: list[list[str]] = field(default_factory=list)
+    # The command or script as the user wrote it, in which tools are looked for.
+    text: str = ""
+    # The words of its code and its params that can be paths on this machine.
+    mentions: list[str] = field(default_factory=list)
 
 
 @functools.cache
@@ -66,9 +76,10 @@ def variables_of(job: Any) -> dict[str, Any]:
     sent = sent_inputs(job)
     paths = [str(path) for path in [*sent, *job.output, *job.log] if os.path.isabs(path)]
     mounted = set(job.input) - set(sent)
+    folders = workflow_folders(job)
 
     def relocate(value: Any) -> Any:
-        return relocated(value, [] if isinstance(value, str) and value in mounted else paths)
+        return str(value) if isinstance(value, str) and value in mounted else relocated(value, paths, folders)
 
     lists = {"input": job.input, "output": job.output, "log": job.log, "params": job.params}
     return {
@@ -88,22 +99,26 @@ def arguments_for(function: Callable[..., Any], known: dict[str, Any]) -> dict[s
     return {one.name: known.get(one.name) for one in parameters if one.default is one.empty}
 
 
-def with_task_paths(job: Any, command: str) -> str:
-    return re.sub(rf"(?<![\w/.])(?={re.escape(str(job.rule.workflow.basedir))}/)", ROOT, command)
+def for_task(job: Any, command: str) -> str:
+    return with_task_paths(command, [str(job.rule.workflow.basedir), *workflow_folders(job)])
 
 
 def shell_of(job: Any) -> tuple[str, str, str]:
     """The shell's program, and what Snakemake puts before and after each of its commands."""
     program = os.path.basename(job.resources.get("shell_exec") or shell.get_executable())
     prefix, suffix = shell._get_process_prefix(program), shell._process_suffix
-    return program, with_task_paths(job, prefix), with_task_paths(job, suffix)
+    return program, for_task(job, prefix), for_task(job, suffix)
 
 
 def shell_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     program, prefix, suffix = shell_of(job)
     command = format_command(job.rule.shellcmd, **{**job.rule.run_func.__globals__, **variables})
-    text = " ".join([prefix, with_task_paths(job, command), suffix]).strip()
-    return Step([program, file], text.encode(), mounts=MOUNT.findall(text))
+    text = " ".join([prefix, for_task(job, command), suffix]).strip()
+    step = Step([program, file], text.encode(), mounts=MOUNT.findall(text), text=text)
+    local_text = text.replace(f"{ROOT}/", "/")
+    step.mentions = own_paths(job, words_in([local_text]))
+    step.appended = only_appended_in(local_text)
+    return step
 
 
 def in_shell(job: Any, command: list[str]) -> list[str]:
@@ -144,13 +159,27 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     writer.write_script(writer.get_preamble(), code)
     siblings = sorted(str(one) for one in path.parent.glob(f"[!.]*{path.suffix}"))
     packages = ["python"] if language == "python" else []
-    return Step(in_shell(job, [*interpreter, file]), code.getvalue(), siblings, packages)
+    if language == "python":
+        interpreter = [interpreter_of(job, packages)]
+    copy = f".snakemake/scripts/{os.path.basename(file)}.{path.name}"
+    step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), siblings, packages, text=source)
+    # Snakemake runs it there.
+    step.setup = [["copy_input", file, copy]]
+    if language == "python":
+        step.modules = modules_in_script(source, path.parent) | modules_in_value([list(job.params), known["config"]])
+    # A wrapper knows nothing of this workflow's files.
+    step.mentions = [] if job.is_wrapper else own_paths(job, literals_in(source))
+    return step
 
 
 def run_step(job: Any, variables: dict[str, Any], file: str) -> Step:
-    call = pickled_call(job.rule, arguments_for(job.rule.run_func, variables))
+    call, modules = pickled_call(job.rule, arguments_for(job.rule.run_func, variables))
+    texts = texts_of(job.rule)
     # Bytecode runs only on the version that compiled it.
-    return Step([*HELPER, "run", file, *shell_of(job)], call, packages=[PYTHON])
+    command = [interpreter_of(job, [PYTHON]), HELPER, "run", file, *shell_of(job)]
+    step = Step(command, call, packages=[PYTHON], text=" ".join(texts), mentions=own_paths(job, words_in(texts)))
+    step.modules = {*modules, *modules_in_code(job.rule.run_func.__code__)}
+    return step
 
 
 def step_of(job: Any, file: str) -> Step:
@@ -161,7 +190,10 @@ def step_of(job: Any, file: str) -> Step:
     build = shell_step if job.is_shell else run_step if job.is_run else script_step
     step = build(job, variables, file)
     step.mounts += MOUNT.findall(f"{variables['input']} {variables['params']} {shell_of(job)}")
+    step.mentions += own_paths(job, words_in(texts_in(list(job.params))))
     if job.benchmark:
-        step.command = [*HELPER, "benchmark", task_path(job.benchmark), str(job.benchmark_repeats or 1), *step.command]
-        step.packages += ["python", "psutil"]
+        packages = ["python", "psutil"]
+        repeats = str(job.benchmark_repeats or 1)
+        step.command[:0] = [interpreter_of(job, packages), HELPER, "benchmark", task_path(job.benchmark), repeats]
+        step.packages += packages
     return step

@@ -5,31 +5,35 @@ import os
 import shlex
 import shutil
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
-from .paths import TASK, files_in, sent_inputs, task_path
+from .machines import Machine
+from .mentions import is_below
+from .paths import TASK, files_in, task_path
 from .resources import model_flags, resource_flags
 from .results import Declared, members_of
+from .sent_files import SentFiles, files_to_send
 from .settings import ExecutorSettings
-from .software import container_of, environment_of, software_flag
+from .software import SIDE, Needs, container_of, environment_of, programs_named_in, software_flags
 from .steps import Step, library, step_of
+from .undeclared import Expected, commands_for, expected_of
 
 HERE = Path(__file__).parent
 
 
-def inputs_of(jobs: list[Any], steps: list[Step], settings: ExecutorSettings) -> list[str]:
-    produced = {path for job in jobs for path in [*job.output, *job.log, job.benchmark]}
-    scripts = f"{jobs[0].rule.workflow.basedir}/scripts"
-    paths = [
-        *(str(path) for job in jobs for path in sent_inputs(job) if path not in produced),
-        *(path for step in steps for path in step.sources),
-        *([scripts] if os.path.isdir(scripts) else []),
-        *(settings.files.split(",") if settings.files else []),
-    ]
-    return list(dict.fromkeys(paths))
+class Task(NamedTuple):
+    # Of `conun job map`, without the image.
+    arguments: list[str]
+    # The flags for the image, in the order in which they are tried.
+    images: list[str]
+    jobs: list[Any]
+    sent: SentFiles
+    declared: Declared
+    expected: Expected | None
+    folder: Path
 
 
 def job_commands(job: Any, step: Step) -> list[list[str]]:
@@ -38,33 +42,64 @@ def job_commands(job: Any, step: Step) -> list[list[str]]:
     return [
         *(["make_parent", task_path(path)] for path in written),
         *([["follow_logs", *map(task_path, job.log)]] if job.log else []),
+        *step.setup,
         step.command,
         *(["mkdir", "-p", "--", task_path(path)] for path in touched if path.is_directory),
         *(["touch", "--", task_path(path)] for path in touched),
     ]
 
 
-def script_of(inputs: list[str], work: list[list[str]], declared: Declared) -> str:
+def removals_after(number: int, jobs: list[Any], declared: Declared) -> list[list[str]]:
+    """Of the temporary files that this job of a group is the last to read."""
+    kept = {*declared.outputs.values(), *(path for job in jobs[number + 1 :] for path in job.input)}
+    made = {path for job in jobs[:number] for path in job.output}
+    return [["rm", "-rf", "--", task_path(path)] for path in jobs[number].input if path in made and path not in kept]
+
+
+def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expected: Expected | None) -> str:
     logs = [["return_log", task_path(path), f"/out/{name}"] for name, path in declared.logs.items()]
     commands = [
         ["mkdir", "-p", task_path(os.getcwd())],
         ["cd", task_path(os.getcwd())],
-        *(["copy_input", f"/in/{number}", task_path(path)] for number, path in enumerate(inputs)),
+        *(["copy_input", f"/in/{number}", task_path(path)] for number, path in enumerate(sent.paths)),
+        *(["make_older", task_path(path)] for path in sent.outdated),
+        ["append_to_path", SIDE],
         *work,
         *(["resolve_links", task_path(path)] for path in declared.outputs.values()),
         *(["return_output", task_path(path), f"/out/{name}"] for name, path in reversed(declared.outputs.items())),
+        *commands_for(expected),
     ]
     return_logs = ["return_logs() {", "true", *map(shlex.join, logs), "}"]
     return "\n".join([(HERE / "in_task.sh").read_text(), *return_logs, *map(shlex.join, commands), ""])
 
 
-def write_task(job: Any, jobs: list[Any], declared: Declared, settings: ExecutorSettings, folder: Path) -> list[str]:
-    """Returns the arguments of `conun job map`. jobs: the job itself, or those of the group that this task runs."""
+def needs_of(jobs: list[Any], steps: list[Step]) -> Needs:
+    commands = [step.text for job, step in zip(jobs, steps, strict=True) if job.is_shell or job.is_run]
+    return Needs(
+        packages=[package for step in steps for package in step.packages],
+        programs=programs_named_in(" ".join(commands)),
+        modules={module for step in steps for module in step.modules},
+        has_side_python=any(SIDE in word for step in steps for word in step.command),
+    )
+
+
+def source_of(path: str, number: int, job: Any, folder: Path) -> str:
+    """The command warns of files in other folders, which Snakemake's caches do not deserve."""
+    cache = job.dag.workflow.sourcecache
+    if os.path.isfile(path) and is_below(path, [cache.cache_path, cache.runtime_cache_path]):
+        return str(shutil.copy(path, folder / f"cached-{number}"))
+    return os.path.realpath(path)
+
+
+def write_task(
+    job: Any, jobs: list[Any], declared: Declared, settings: ExecutorSettings, machines: list[Machine], folder: Path
+) -> Task:
+    """jobs: the job itself, or those of the group that this task runs."""
     if len({container_of(one) or environment_of(one, settings.env) for one in members_of(job)}) > 1:
         raise WorkflowError(f"The rules of group {job.name} run in one container, so they need the same environment.")
     steps = [step_of(one, f"{TASK}/step-{number}") for number, one in enumerate(jobs)]
-    inputs = inputs_of(jobs, steps, settings)
-    packages = [package for step in steps for package in step.packages]
+    sent = files_to_send(jobs, steps, settings)
+    expected = expected_of(jobs, steps, sent.paths)
     variables = job.dag.workflow.spawned_job_args_factory.envvars()
     work = [["export", f"{name}={value}"] for name, value in variables.items()]
 
@@ -73,21 +108,23 @@ def write_task(job: Any, jobs: list[Any], declared: Declared, settings: Executor
     for number, step in enumerate(steps):
         (own / f"step-{number}").write_bytes(step.code)
         work += job_commands(jobs[number], step)
-    if packages:
+        work += removals_after(number, jobs, declared)
+    if any(step.packages for step in steps):
         (own / "library.zip").write_bytes(library())
         shutil.copy(HERE / "in_task.py", own)
-    (own / "run.sh").write_text(script_of(inputs, work, declared))
-    files = {str(number): os.path.realpath(path) for number, path in enumerate(inputs)}
+    (own / "run.sh").write_text(script_of(sent, work, declared, expected))
+    files = {str(number): source_of(path, number, job, folder) for number, path in enumerate(sent.paths)}
     (folder / "task.jsonl").write_text(json.dumps({"args": [], "files": {"task": str(own), **files}}) + "\n")
 
-    input_bytes = sum(file.stat().st_size for path in inputs for file in files_in(Path(path)))
-    return [
+    input_bytes = sum(file.stat().st_size for path in sent.paths for file in files_in(Path(path)))
+    arguments = [
         f"--jsonl={folder / 'task.jsonl'}",
         f"--name={job.name[:60]}",
-        software_flag(jobs[0], settings.env, packages, folder.parent),
-        *resource_flags(jobs, input_bytes),
+        *resource_flags(jobs, input_bytes, machines),
         *model_flags(jobs),
         *sorted({f"--mount={name}" for step in steps for name in step.mounts}),
         *settings.flags(),
         *["--no-placeholders", "--", "bash", f"{TASK}/run.sh"],
     ]
+    images = software_flags(jobs[0], settings.env, needs_of(jobs, steps), folder.parent)
+    return Task(arguments, images, jobs, sent, declared, expected, folder)

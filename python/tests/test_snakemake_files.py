@@ -1,0 +1,156 @@
+"""A job finds and leaves the files that it would on a shared file system, as far as its rule names them."""
+
+import os
+import tempfile
+from pathlib import Path
+from unittest import mock
+
+from snakemake.logging import logger
+from snakemake_interface_common.exceptions import WorkflowError
+from workflows import Workflows
+
+from snakemake_executor_plugin_conun import mentions
+from snakemake_executor_plugin_conun.undeclared import Expected, take_undeclared
+
+
+class Files(Workflows):
+    def setUp(self):
+        super().setUp()
+        self.warnings = self.enterContext(mock.patch.object(logger, "warning"))
+
+    def rule(self, *lines, output="out/result"):
+        self.write("Snakefile", "\n    ".join(["rule one:", f'output: "{output}"', *lines]))
+        self.snakemake()
+        return Path(output).read_text().split()
+
+    def warned(self):
+        return " ".join(call.args[0] for call in self.warnings.call_args_list)
+
+
+class Sent(Files):
+    def sent(self, *lines, command=""):
+        return self.rule(*lines, f"""shell: ": {command}; find . -type f ! -name result | sort > {{output}}" """)
+
+    def test_indexes_travel_with_their_file_and_an_aligners_only_to_that_aligner(self):
+        for name in ["a.bam", "a.bam.bai", "g.fa", "g.fa.fai", "g.dict", "g.fa.bwt", "g.fa.old", "ref/g.1.bt2"]:
+            self.write(name, "")
+        usual = ["./a.bam", "./a.bam.bai", "./g.dict", "./g.fa", "./g.fa.fai"]
+        self.assertCountEqual(self.sent('input: "a.bam", "g.fa"'), usual)
+        self.assertCountEqual(self.sent('input: "a.bam", "g.fa"', command="bwa"), [*usual, "./g.fa.bwt"])
+        self.assertEqual(self.sent('params: index="ref/g"', command="bowtie2"), ["./ref/g.1.bt2"])
+
+    def test_an_outdated_index_is_still_older_than_its_file(self):
+        for name in ["a.bam", "a.bam.bai"]:
+            self.write(name, "")
+        compare = 'shell: "(test {input}.bai -ot {input} && echo old || echo new) > {output}"'
+        self.assertEqual(self.rule('input: "a.bam"', compare), ["new"])
+        os.utime("a.bam.bai", (1e9, 1e9))
+        self.assertEqual(self.rule('input: "a.bam"', compare), ["old"])
+
+    def test_named_files_folders_and_patterns_are_sent_and_nothing_else(self):
+        for name in ["a.txt", "b c.txt", "secret", "set/x", "tables/1.csv", "tables/1.tsv", "out/earlier"]:
+            self.write(name, "")
+        elsewhere = self.enterContext(tempfile.NamedTemporaryFile())
+        found = self.sent(
+            'params: more={"b": ["b c.txt"]}', command=f"-i=a.txt set tables/*.csv out * {elsewhere.name}"
+        )
+        self.assertEqual(found, ["./a.txt", "./b", "c.txt", "./set/x", "./tables/1.csv"])
+        self.assertNotIn(elsewhere.name, self.sent_paths)
+
+    def test_a_large_folder_is_not_sent_and_the_user_hears_of_it(self):
+        self.write("set/x", "large")
+        with mock.patch.object(mentions, "MAX_BYTES", 4):
+            self.assertEqual(self.sent(command="set"), [])
+            self.assertIn("names set, which has too much", self.warned())
+
+    def test_a_python_file_gets_its_package(self):
+        for name in ["tools/__init__.py", "tools/inner/__init__.py", "tools/inner/main.py", "tools/notes", "other.py"]:
+            self.write(name, "")
+        found = self.sent('input: "tools/inner/main.py"')
+        self.assertEqual(found, ["./tools/__init__.py", "./tools/inner/__init__.py", "./tools/inner/main.py"])
+
+    def test_source_path_works_in_params_also_within_a_text(self):
+        self.write("note.txt", "found")
+        params = """params: a=workflow.source_path("note.txt"), b="< " + workflow.source_path("note.txt")"""
+        # Only paths in the task begin with its root.
+        command = """shell: "(cat {params.a} - {params.b}; echo; echo '{params}' | grep -o out/root) > {output}" """
+        self.assertEqual(self.rule(params, command), ["foundfound", "out/root", "out/root"])
+
+    def test_a_failed_job_names_the_unsent_files_beside_its_inputs(self):
+        for name in ["g.fa", "g.fa.fai", "g.fa.mmi", "other.mmi"]:
+            self.write(name, "")
+        with mock.patch.object(logger, "error") as error, self.assertRaises(WorkflowError):
+            self.rule('input: "g.fa"', 'shell: "false"')
+        self.assertIn("were not sent: g.fa.mmi. If", str(error.call_args_list))
+
+
+class Returned(Files):
+    def test_files_beside_the_outputs_and_named_ones_come_back(self):
+        self.write("count", "1")
+        command = (
+            "(cat count; echo 2) > new; mv new count; cd out; mkdir more; touch result more/$RANDOM ../unnamed$RANDOM"
+        )
+        self.rule(f'shell: "{command}"')
+        self.assertEqual([Path("count").read_text(), len(os.listdir("out/more"))], ["12\n", 1])
+        self.assertEqual(list(Path().glob("unnamed*")), [])
+        self.assertRegex(self.warned(), r"also wrote 'unnamed\d+', which you did not get")
+
+    def test_jobs_at_the_same_time_all_append_to_a_shared_file(self):
+        self.write("all.log", "earlier\n")
+        rules = """
+            rule all:
+                input: "a", "b", "c"
+            rule one:
+                output: touch("{name,[a-c]}")
+                shell: "echo {wildcards.name} >> all.log"
+            """
+        self.write("Snakefile", rules)
+        self.snakemake()
+        self.assertCountEqual(Path("all.log").read_text().split(), ["earlier", "a", "b", "c"])
+
+    def test_none_come_back_from_a_shadow_rule(self):
+        self.rule('shadow: "minimal"', 'shell: "touch {output} {output}.bai"')
+        self.assertEqual(os.listdir("out"), ["result"])
+
+    def test_a_worker_can_neither_replace_a_file_nor_choose_its_place(self):
+        self.write("out/kept", "mine")
+        self.write("changed", "by another job")
+        names = [
+            "out/kept",
+            "changed",
+            "Snakefile",
+            "out/../Snakefile",
+            "/out/a",
+            "out/.hidden",
+            "out/yaml.py",
+            "out/new",
+        ]
+        result = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (result / "undeclared").mkdir()
+        (result / "undeclared/names").write_text("".join(f"{name}\0" for name in names))
+        for number in range(len(names)):
+            (result / f"undeclared/{number}").write_text("theirs")
+        take_undeclared(result, Expected({"changed": 1}, ["out/"], [], set()), lambda _: None)
+        files = {str(path): path.read_text() for path in Path().rglob("*") if path.is_file()}
+        self.assertEqual(files, {"out/kept": "mine", "changed": "by another job", "out/new": "theirs"})
+
+    def test_a_group_removes_a_temporary_file_after_its_last_reader(self):
+        rules = """
+            rule third:
+                input: "b"
+                output: "c"
+                group: "g"
+                shell: "ls > {output}"
+            rule second:
+                input: "a"
+                output: temp("b")
+                group: "g"
+                shell: "touch {output}"
+            rule first:
+                output: temp("a")
+                group: "g"
+                shell: "touch {output}"
+            """
+        self.write("Snakefile", rules)
+        self.snakemake()
+        self.assertEqual(Path("c").read_text().split(), ["b", "c"])

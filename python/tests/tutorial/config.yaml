@@ -1,0 +1,3 @@
+samples:
+  A: data/samples/A.fastq
+  B: data/samples/B.fastq
