@@ -4,7 +4,6 @@ import { packageRows } from "./data/packages.ts";
 import { rerunRows } from "./data/rerun.ts";
 import { spreadRows } from "./data/spread.ts";
 import { transferRows } from "./data/transfer.ts";
-import { workflowRows } from "./data/workflow.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 
@@ -14,7 +13,6 @@ const PARTS = {
   packages: packageRows,
   spread: spreadRows,
   rerun: rerunRows,
-  workflow: workflowRows,
 };
 
 export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);

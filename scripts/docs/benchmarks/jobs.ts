@@ -179,7 +179,6 @@ export const JOBS: Benchmarks = {
       "Memory is the largest growth of any process of the requester, the validator or the worker, compared with a job of one byte. One job reads the large file and another writes it.",
       "The image has conda-forge's PyTorch for CPUs, and timm and transformers from PyPI. The added package is `tabulate`, and the upload is the size of the image's objects that the image without it lacks.",
       "The eight workers have a lab's default options, and see a job with a new image of eight layers at the same moment. Everything that the validator sends until all have loaded the image is counted.",
-      "The workflow is the Snakemake example, and both runs must write the same files. The lab's time includes building the images, and replacing a worker that is killed during a task.",
     ].join(" "),
     labels: {
       transfer_over_copy: "2 GB in and 2 GB out: time, compared with a plain copy",
@@ -187,10 +186,23 @@ export const JOBS: Benchmarks = {
       rerun_tasks: "Tasks posted after one of 200 inputs has changed, without checks",
       image_origin_copies: "Copies of an image that storage sends to eight workers",
       add_package_mb: "Upload after a small package is added to a PyTorch image",
-      workflow_local_seconds: "A workflow over 1 GB of reads, with `snakemake --cores 2`",
-      workflow_lab_seconds: "The same in a lab on that machine, with a worker killed",
     },
     defaults: ["transfer_over_copy"],
+  },
+  workflows: {
+    title: "Snakemake workflows",
+    about: [
+      "The tests are `tests.py` and `tests_using_conda.py` of Snakemake's repository, whose folder `tests` is named by `SNAKEMAKE_TESTS`. They run without the internet, with conda-forge as the only channel, and with the `conda` on the search path. Those count that pass locally, run at least one job and expect no failure; one that is meant for a cluster runs locally too.",
+      "Each then runs in a trusted lab with two machines of two threads, with as many jobs at once as it had cores. It gives the expected files if all its assertions hold.",
+      "The example aligns 1 GB of reads, with `snakemake --cores 2` and in a trusted lab on the same computer, whose one machine has two threads and has loaded the images. Both runs must write the same files.",
+    ].join(" "),
+    labels: {
+      workflows_same_share: "Snakemake's test workflows that give the expected files in a lab",
+      workflows_silent: "Those that succeed with other files",
+      workflows_failed: "Those that fail in another way than by a refusal",
+      workflow_over_local: "The example: time in a lab, compared with a local run",
+    },
+    defaults: ["workflow_over_local"],
   },
   containers: {
     title: "Containers and private jobs",
