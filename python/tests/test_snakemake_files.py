@@ -123,6 +123,7 @@ class Returned(Files):
             "/out/a",
             "out/.hidden",
             "out/yaml.py",
+            "profiles/default/config.yaml",
             "out/new",
         ]
         result = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -130,7 +131,7 @@ class Returned(Files):
         (result / "undeclared/names").write_text("".join(f"{name}\0" for name in names))
         for number in range(len(names)):
             (result / f"undeclared/{number}").write_text("theirs")
-        take_undeclared(result, Expected({"changed": 1}, ["out/"], [], set()), lambda _: None)
+        take_undeclared(result, Expected({"changed": 1}, [""], [], set()), lambda _: None)
         files = {str(path): path.read_text() for path in Path().rglob("*") if path.is_file()}
         self.assertEqual(files, {"out/kept": "mine", "changed": "by another job", "out/new": "theirs"})
 

@@ -69,6 +69,23 @@ class Software(Workflows):
             pip = yaml.safe_load(self.environments[-1])["dependencies"][1]["pip"]
             self.assertEqual(pip, [f"{name}=={version(name)}" for name in ("numpy", "tqdm")])
 
+    def test_it_gets_the_variables_that_the_snakefile_sets_but_no_secret_or_search_path(self):
+        rules = """
+            import os
+            os.environ["MODE"] = "strict"
+            os.environ["API_TOKEN"] = "secret"
+            os.environ["PATH"] += ":/mine"
+            rule one:
+                output: "seen"
+                shell: "env > seen"
+            """
+        self.write("Snakefile", rules)
+        with mock.patch.object(logger, "warning") as warning:
+            self.snakemake()
+        self.assertRegex(Path("seen").read_text(), "MODE=strict")
+        self.assertNotRegex(Path("seen").read_text(), "secret|/mine")
+        self.assertIn("value of API_TOKEN, PATH.", str(warning.call_args_list))
+
 
 class Threads(Workflows):
     def threads(self, cores, resources="mem_mb=1000"):

@@ -27,6 +27,7 @@ from .session import Request, RequestFailed, Session, SessionEnded
 from .settings import ExecutorSettings
 from .task import Task, write_task
 from .undeclared import FOLDER, take_undeclared
+from .variables import withheld_variables
 
 
 class Executor(RemoteExecutor):  # type: ignore[misc]
@@ -38,6 +39,9 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             require_runnable(job)
         for rule in {job.rule for job in jobs if job.is_run}:
             pickled_call(rule, {})
+        if jobs and (names := withheld_variables(self.workflow, self._settings.private)):
+            advice = "Set a search path with `shell.prefix`, and send a secret with --conun-private."
+            self.logger.warning(f"Jobs do not get the Snakefile's value of {', '.join(names)}. {advice}")
         # Jobs of one rule get the same warnings.
         self._warn = functools.cache(self.logger.warning)
         try:

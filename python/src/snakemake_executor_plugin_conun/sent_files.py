@@ -5,9 +5,10 @@ import os
 from typing import Any, NamedTuple
 
 from .indexes import indexes_of, is_outdated
-from .mentions import files_named_by, is_below, modules_beside
+from .mentions import few_small_files, files_named_by, is_below, modules_beside
 from .paths import sent_inputs
 from .settings import ExecutorSettings
+from .software import programs_named_in
 from .steps import Step
 
 MAX_NAMED = 10
@@ -23,6 +24,12 @@ class SentFiles(NamedTuple):
 
 def written_by(jobs: list[Any]) -> list[str]:
     return [str(path) for job in jobs for path in [*job.output, *job.log, job.benchmark] if path]
+
+
+def runs_snakemake(jobs: list[Any], steps: list[Step]) -> bool:
+    """A workflow within a workflow may read and write anywhere in the working folder."""
+    commands = [step.text for job, step in zip(jobs, steps, strict=True) if job.is_shell]
+    return "snakemake" in programs_named_in(" ".join(commands))
 
 
 def appended_by(steps: list[Step]) -> list[str]:
@@ -50,6 +57,8 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
 
     mentions = filter(is_new, {path for step in steps for path in step.mentions})
     named = {path: files_named_by(path, written, is_new) for path in sorted(mentions)}
+    if runs_snakemake(jobs, steps):
+        named["."] = few_small_files(filter(is_new, glob.iglob("**", recursive=True)))
     code = " ".join(step.text for step in steps)
     indexes = {index: path for path in [*inputs, *named] for index in indexes_of(path, code)}
     named_files = [file for files in named.values() for file in files or []]

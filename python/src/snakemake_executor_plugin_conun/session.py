@@ -26,7 +26,7 @@ class SessionEnded(Exception):
     """The job has no outcome, because the whole run is ending."""
 
 
-class RequestFailed(WorkflowError):  # type: ignore[misc]
+class RequestFailed(WorkflowError):
     def __init__(self, code: str, message: str) -> None:
         super().__init__(message)
         self.code = code

@@ -106,8 +106,11 @@ def extended(environment: dict[str, Any], folder: str, packages: list[str]) -> d
 
 def default_environment(needs: Needs) -> dict[str, Any]:
     packages = {*needs.packages, *needs.programs}
-    # conda-forge does not have Snakemake.
-    pip = requirements_for(needs.modules) + ([f"snakemake=={version('snakemake')}"] if "snakemake" in packages else [])
+    pip = requirements_for(needs.modules)
+    if "snakemake" in packages:
+        # conda-forge does not have it. It needs a package without a wheel, and an older `packaging` than conda's.
+        pip.append(f"snakemake=={version('snakemake')}")
+        packages |= {"connection_pool", f"packaging={version('packaging')}"}
     if not pip:
         return extended({}, "", list(packages))
     return extended({"dependencies": [PYTHON, {"pip": pip}]}, "", list(packages - {"snakemake", PYTHON}))

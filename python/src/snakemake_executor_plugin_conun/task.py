@@ -20,6 +20,7 @@ from .settings import ExecutorSettings
 from .software import SIDE, Needs, container_of, environment_of, programs_named_in, software_flags
 from .steps import Step, library, step_of
 from .undeclared import Expected, commands_for, expected_of
+from .variables import task_variables
 
 HERE = Path(__file__).parent
 
@@ -100,7 +101,7 @@ def write_task(
     steps = [step_of(one, f"{TASK}/step-{number}") for number, one in enumerate(jobs)]
     sent = files_to_send(jobs, steps, settings)
     expected = expected_of(jobs, steps, sent.paths)
-    variables = job.dag.workflow.spawned_job_args_factory.envvars()
+    variables = task_variables(job.dag.workflow, settings.private)
     work = [["export", f"{name}={value}"] for name, value in variables.items()]
 
     own = folder / "task"

@@ -1,6 +1,7 @@
 """Takes back files that a job writes without declaring them, if its rule names them or they lie beside its outputs."""
 
 import os
+import re
 import shutil
 import threading
 from collections.abc import Callable
@@ -8,14 +9,14 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from .mentions import is_below
-from .sent_files import appended_by, listed, stem_of, written_by
+from .sent_files import appended_by, listed, runs_snakemake, stem_of, written_by
 from .steps import Step
 
 # In a result. It has the file `names`, and each returned file under its position in that list.
 FOLDER = "undeclared"
 MAX_FILES = 10_000
-# Python would import these, so a worker must not choose to add one.
-MODULES = (".py", ".pyc", ".pth", ".so")
+# A worker must not choose to add what Python or Snakemake would load, a hidden file, or a path that leaves the folder.
+UNSAFE = re.compile(r"(\.(py|pyc|pth|so|smk)|[Ss]nakefile|environment\.ya?ml)$|(^|/)([./]|$|profiles/)")
 # Jobs end in threads of their own.
 TAKING = threading.Lock()
 
@@ -33,8 +34,7 @@ class Expected(NamedTuple):
     appended: set[str]
 
     def accepts(self, path: str) -> bool:
-        is_plain = not path.endswith(MODULES) and all(part and part[0] != "." for part in path.split("/"))
-        return path in self.names or (is_plain and path.startswith(tuple(self.starts)))
+        return path in self.names or (path.startswith(tuple(self.starts)) and not UNSAFE.search(path))
 
 
 def changed_at(path: str) -> int | None:
@@ -58,9 +58,10 @@ def expected_of(jobs: list[Any], steps: list[Step], sent: list[str]) -> Expected
     inputs = relative([str(path) for job in jobs for path in job.input])
     named = set(relative([path for step in steps for path in step.mentions])) - {*inputs, *declared}
     outputs = relative([str(path) for job in jobs for path in job.output])
+    starts = sorted({start_of(path, jobs[0].rule.workflow.basedir) for path in outputs})
     return Expected(
         names={path: changed_at(path) for path in sorted(named) if not os.path.isdir(path)},
-        starts=sorted({start_of(path, jobs[0].rule.workflow.basedir) for path in outputs}),
+        starts=[""] if runs_snakemake(jobs, steps) else starts,
         declared=declared,
         appended=named.intersection(relative([path for path in appended_by(steps) if not is_below(path, sent)])),
     )
