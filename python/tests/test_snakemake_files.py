@@ -39,13 +39,16 @@ class Sent(Files):
         self.assertCountEqual(self.sent('input: "a.bam", "g.fa"', command="bwa"), [*usual, "./g.fa.bwt"])
         self.assertEqual(self.sent('params: index="ref/g"', command="bowtie2"), ["./ref/g.1.bt2"])
 
-    def test_an_outdated_index_is_still_older_than_its_file(self):
-        for name in ["a.bam", "a.bam.bai"]:
+    def test_files_keep_their_times_and_their_links_to_each_other(self):
+        for name, time in [("a.bam", 4e9), ("a.bam.bai", 1e8), ("unsent", 2e8)]:
             self.write(name, "")
-        compare = 'shell: "(test {input}.bai -ot {input} && echo old || echo new) > {output}"'
-        self.assertEqual(self.rule('input: "a.bam"', compare), ["new"])
-        os.utime("a.bam.bai", (1e9, 1e9))
-        self.assertEqual(self.rule('input: "a.bam"', compare), ["old"])
+            os.utime(name, (time, time))
+        os.symlink("a.bam", "link")
+        os.symlink("unsent", "copy")
+        command = 'shell: "(stat -c %Y a.bam a.bam.bai copy; readlink link) > {output}"'
+        found = self.rule('input: "a.bam", "link", "copy"', command)
+        self.assertEqual(found, ["4000000000", "100000000", "200000000", "a.bam"])
+        self.assertNotIn("also wrote", self.warned())
 
     def test_named_files_folders_and_patterns_are_sent_and_nothing_else(self):
         for name in ["a.txt", "b c.txt", "secret", "set/x", "tables/1.csv", "tables/1.tsv", "out/earlier"]:

@@ -15,8 +15,27 @@ copy_input() {
   chmod -R u+w -- "$2"
 }
 
-# All inputs have the same time, which would hide an outdated index from the tool that reads it.
-make_older() { touch -t 199001010000 -- "$1"; }
+# set_time PATH SECONDS: tools compare the times of files, such as an index's, and archives record them.
+declare -A sent_times=()
+set_time() {
+  # A rule's own image may lack the command.
+  hash touch 2>/dev/null || return 0
+  mkdir -p /out/times
+  touch -h -d "@$2" -- "$1"
+  touch -d "@$2" /out/times/${#sent_times[@]}
+  sent_times[$1]=/out/times/${#sent_times[@]}
+}
+
+link_input() {
+  make_parent "$2"
+  ln -sfT -- "$1" "$2"
+}
+
+# Files in sent folders keep the time that this script has.
+is_written() {
+  local sent=${sent_times[$1]-${sent_times[$PWD/$1]-$0}}
+  [[ -f $1 && ! -L $1 ]] && [[ $1 -nt $sent || ($sent != "$0" && $1 -ot $sent) ]]
+}
 
 append_to_path() { [ ! -d "$1" ] || PATH="$PATH:$1"; }
 
@@ -70,7 +89,7 @@ starts_with_any() {
 return_undeclared() {
   local path count=0
   for path in **; do
-    [[ -f $path && ! -L $path && $path -nt $0 && $path != .snakemake/* && $path != *__pycache__/* ]] || continue
+    is_written "$path" && [[ $path != .snakemake/* && $path != *__pycache__/* ]] || continue
     [ -z "${expected["declared $path"]-}" ] || continue
     [ $count != 0 ] || mkdir -p /out/undeclared
     if [ -n "${expected["named $path"]-}" ] || starts_with_any "$path" "${@:2}"; then
@@ -96,7 +115,7 @@ finish() {
   return_logs
   cd /out
   chmod -R u+rwX root
-  rm -rf root resolved
+  rm -rf root resolved times
   [ "$status" = 0 ] || shrink_result
 }
 trap finish EXIT

@@ -26,8 +26,3 @@ def indexes_of(path: str, code: str) -> list[str]:
         for index in (re.sub(ending, replacement, path, count=1) for replacement in replacements)
         if os.path.isfile(index)
     ]
-
-
-def is_outdated(index: str, path: str) -> bool:
-    """Tools compare whole seconds."""
-    return os.path.isfile(path) and int(os.path.getmtime(index)) < int(os.path.getmtime(path))

@@ -4,7 +4,7 @@ import glob
 import os
 from typing import Any, NamedTuple
 
-from .indexes import indexes_of, is_outdated
+from .indexes import indexes_of
 from .mentions import few_small_files, files_named_by, is_below, modules_beside
 from .paths import sent_inputs
 from .settings import ExecutorSettings
@@ -16,8 +16,6 @@ MAX_NAMED = 10
 
 class SentFiles(NamedTuple):
     paths: list[str]
-    # Indexes that are older than their files.
-    outdated: list[str]
     # Folders and patterns that a rule names, but that hold too much to be sent unasked.
     too_large: list[str]
 
@@ -60,7 +58,7 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
     if runs_snakemake(jobs, steps):
         named["."] = few_small_files(filter(is_new, glob.iglob("**", recursive=True)))
     code = " ".join(step.text for step in steps)
-    indexes = {index: path for path in [*inputs, *named] for index in indexes_of(path, code)}
+    indexes = [index for path in [*inputs, *named] for index in indexes_of(path, code)]
     named_files = [file for files in named.values() for file in files or []]
     # One file of each folder and type stands for all of them.
     code_files = {(os.path.dirname(path), os.path.splitext(path)[1]): path for path in [*declared, *named_files]}
@@ -68,7 +66,6 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
     found = filter(is_new, [*indexes, *named_files, *modules])
     return SentFiles(
         paths=[*dict.fromkeys(declared), *{os.path.abspath(path): path for path in found}.values()],
-        outdated=[index for index, path in indexes.items() if is_new(index) and is_outdated(index, path)],
         too_large=[path for path, files in named.items() if files is None],
     )
 

@@ -4,6 +4,7 @@ import json
 import os
 import shlex
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -57,13 +58,31 @@ def removals_after(number: int, jobs: list[Any], declared: Declared) -> list[lis
     return [["rm", "-rf", "--", task_path(path)] for path in jobs[number].input if path in made and path not in kept]
 
 
+def link_target(path: str, sent: set[str]) -> str | None:
+    """A relative link to a file stays one if that file is sent too. In a sent folder, it is a copy already."""
+    if not os.path.islink(path) or not os.path.isfile(path) or sent & set(map(str, Path(path).absolute().parents)):
+        return None
+    target = os.readlink(path)
+    is_sent = os.path.abspath(os.path.join(os.path.dirname(path), target)) in sent
+    return target if is_sent and not os.path.isabs(target) else None
+
+
+def input_commands(paths: list[str]) -> Iterator[list[str]]:
+    sent = {os.path.abspath(path) for path in paths}
+    for number, path in enumerate(paths):
+        target = link_target(path, sent)
+        yield ["link_input", target, task_path(path)] if target else ["copy_input", f"/in/{number}", task_path(path)]
+        if os.path.isfile(path):
+            time = os.stat(path, follow_symlinks=target is None).st_mtime
+            yield ["set_time", os.path.normpath(task_path(path)), str(int(time))]
+
+
 def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expected: Expected | None) -> str:
     logs = [["return_log", task_path(path), f"/out/{name}"] for name, path in declared.logs.items()]
     commands = [
         ["mkdir", "-p", task_path(os.getcwd())],
         ["cd", task_path(os.getcwd())],
-        *(["copy_input", f"/in/{number}", task_path(path)] for number, path in enumerate(sent.paths)),
-        *(["make_older", task_path(path)] for path in sent.outdated),
+        *input_commands(sent.paths),
         ["append_to_path", SIDE],
         *work,
         *(["resolve_links", task_path(path)] for path in declared.outputs.values()),
