@@ -43,6 +43,9 @@ export interface LogPiece {
   readonly offset: number;
   readonly bytes: Uint8Array;
   readonly end?: TaskEnd | undefined;
+  /** When the run began and ended, in Unix seconds by the worker's clock. Older workers report neither. */
+  readonly startedAt?: number | undefined;
+  readonly endedAt?: number | undefined;
 }
 
 /** The keys of a private job. */
@@ -56,6 +59,8 @@ const count = z.int().check(z.nonnegative());
 const headerSchema = z.object({
   offset: count,
   length: count,
+  startedAt: z.optional(z.number()),
+  endedAt: z.optional(z.number()),
   end: z.optional(
     z.object({
       exitCode: z.optional(count),
@@ -67,8 +72,9 @@ const headerSchema = z.object({
   ),
 });
 
-export async function encodePiece(task: number, { offset, bytes, end }: LogPiece, cipher?: LogCipher): Promise<string> {
-  const header = `${JSON.stringify({ offset, length: bytes.length, end })}\n`;
+export async function encodePiece(task: number, piece: LogPiece, cipher?: LogCipher): Promise<string> {
+  const { offset, bytes, end, startedAt, endedAt } = piece;
+  const header = `${JSON.stringify({ offset, length: bytes.length, end, startedAt, endedAt })}\n`;
   const plain = concat([new TextEncoder().encode(header), bytes]);
   return base64.encode(cipher === undefined ? plain : await cipher.encryptLog(task, plain));
 }
@@ -80,8 +86,10 @@ export async function decodePiece({ task, data }: LogChunk, cipher?: LogCipher):
     const plain = cipher === undefined ? stored : await cipher.decryptLog(task, stored);
     if (plain === undefined) return undefined;
     const start = plain.indexOf(NEWLINE) + 1;
-    const { offset, length, end } = headerSchema.parse(JSON.parse(new TextDecoder().decode(plain.subarray(0, start))));
-    return { offset, bytes: plain.subarray(start, start + length), end: end && withSafeWarnings(end) };
+    const { length, end, ...header } = headerSchema.parse(
+      JSON.parse(new TextDecoder().decode(plain.subarray(0, start))),
+    );
+    return { ...header, bytes: plain.subarray(start, start + length), end: end && withSafeWarnings(end) };
   } catch {
     return undefined;
   }

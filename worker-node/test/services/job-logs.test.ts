@@ -1,4 +1,5 @@
 import { rejects } from "node:assert/strict";
+import { mock } from "node:test";
 import { LOG_MESSAGE, logUploadSchema } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
 import { decodePiece } from "../../../sdk/src/logs/chunk.ts";
@@ -40,6 +41,16 @@ describe("the logs that a worker uploads", () => {
     expect(logs.canWait).to.equal(false);
     await rejects(logs.upload(() => Promise.reject(new Error("down"))));
     expect(logs.canWait).to.equal(false);
+  });
+
+  it("tells once when a run began that stays silent", async () => {
+    const start = Date.now();
+    logs.begin(0, () => CLAIM);
+    const clock = mock.method(Date, "now", () => start + 60_000);
+    const [first, second] = [(await uploads()).flat(), await uploads()];
+    clock.mock.restore();
+    expect([first.length, second.length]).to.eql([1, 0]);
+    expect((await decodePiece(first[0])).startedAt).to.be.within(start / 1000, Date.now() / 1000);
   });
 
   it("keeps the start and the end of a flood, at their offsets", async () => {

@@ -76,7 +76,7 @@ export class JobLogs {
     for (const [run, claimOf] of [...this.#runs]) {
       if (taken.runs >= UPLOAD_RUNS || taken.bytes >= UPLOAD_BYTES) break;
       const claim = claimOf();
-      if (typeof claim !== "object" || (run.bytes === 0 && !run.hasEnded)) continue;
+      if (typeof claim !== "object" || !run.hasNews) continue;
       last = claim;
       taken.runs++;
       this.#runs.delete(run);

@@ -4,11 +4,16 @@ import { type LogPiece, type TaskEnd, WarningScanner } from "@conun/sdk/internal
 /** Bytes that are kept of the start, and of the end, of what a run writes between two uploads. */
 export const KEPT_BYTES: number = 64 * 1024;
 
+/** A run that has been silent for so long uploads an empty piece, which tells when it began. */
+const SILENT_SECONDS = 5;
+
 /** What one run of a task has written and is not uploaded yet. It never waits, and drops the middle of a flood. */
 export class RunLog {
   readonly task: number;
   readonly id: string = randomBytes(8).toString("hex");
   readonly #scanner = new WarningScanner();
+  readonly #startedAt = Date.now() / 1000;
+  #endedAt: number | undefined;
   #keptBytes = KEPT_BYTES;
   /** Set once something has been dropped after it. */
   #head: LogPiece | undefined;
@@ -30,6 +35,11 @@ export class RunLog {
     return this.#end !== undefined;
   }
 
+  get hasNews(): boolean {
+    const isOverdue = this.#pieces === 0 && Date.now() / 1000 >= this.#startedAt + SILENT_SECONDS;
+    return this.bytes > 0 || this.hasEnded || isOverdue;
+  }
+
   get hasWarnings(): boolean {
     return this.#end?.warnings !== undefined;
   }
@@ -46,6 +56,7 @@ export class RunLog {
   }
 
   end(end: TaskEnd): void {
+    this.#endedAt = Date.now() / 1000;
     this.#end = { ...end, warnings: this.#scanner.finish() };
   }
 
@@ -63,11 +74,13 @@ export class RunLog {
     const tail = { offset: this.#written - this.#tailBytes, bytes: Buffer.concat(this.#tail) };
     const pieces: LogPiece[] = [this.#head ?? [], tail].flat().filter(({ bytes }) => bytes.length > 0);
     if (this.#end !== undefined) pieces.push({ offset: this.#written, bytes: new Uint8Array(0), end: this.#end });
+    if (pieces.length + this.#pieces === 0) pieces.push(tail);
     this.#head = undefined;
     this.#tail = [];
     this.#tailBytes = 0;
     this.#keptBytes = KEPT_BYTES;
-    return pieces.map((piece) => ({ ...piece, index: this.#pieces++ }));
+    const times = { startedAt: this.#startedAt, endedAt: this.#endedAt };
+    return pieces.map((piece) => ({ ...piece, ...times, index: this.#pieces++ }));
   }
 
   /** Copies what stays, because a view would hold on to all of it. */
