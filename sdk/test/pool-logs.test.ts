@@ -9,6 +9,7 @@ import { isPrivate, PrivateJob } from "../src/private/index.ts";
 import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
+import { JobReports } from "../src/status/job-reports.ts";
 import { createStorageService } from "../src/storage/index.ts";
 import { inTrustedLab, reportLeases } from "./support/leases.ts";
 import { outputWith } from "./support/outputs.ts";
@@ -56,6 +57,19 @@ describe("the logs of a pool's job", function () {
     (await Array.fromAsync(job.logs(options)))
       .filter(({ kind }) => kind === "line")
       .map(({ task, purpose, text }) => `${task} ${purpose}: ${text}`);
+
+  const reportOf = (job) =>
+    new JobReports(scene.conun.client, [scene.bench.storage.url]).read(job.id, new AbortController().signal);
+  const outcomesOf = ({ runs }) => runs.filter(({ counts }) => counts).map(({ state, cause }) => cause ?? state);
+
+  it("is not needed for a job's report, which then takes the causes of failures from the results", async () => {
+    const endings = { 2: { code: 3 }, 3: { kind: "trapped", code: CONTAINER_LIMITS.memory.code } };
+    const job = await post([{ run: (stdin) => ({ ...printed(stdin), ...endings[Number(stdin)] }) }], 3);
+    await run(job, { check: { share: 0 } });
+    const report = await reportOf(job);
+    expect(outcomesOf(report)).to.eql(["succeeded", 3, "memoryLimit"]);
+    expect(report.tally).to.include({ succeeded: 1, failed: 2, unrun: 0 });
+  });
 
   it("has a private job's checks under their tasks, for its requester alone", async () => {
     const program = await containerProgram(scene.bench, {}, `0x${"1".repeat(64)}`);
@@ -131,6 +145,7 @@ describe("the logs of a pool's job", function () {
     await run(job, { check: { share: 0 } });
     await logInputs();
     expect((await Array.fromAsync(ends))[0]).to.include({ task: 0, run: 2, purpose: "backup" });
+    expect(outcomesOf(await reportOf(job))).to.eql(["succeeded"]);
   });
 
   it("has a retry under its task once, with or without the local record", async () => {

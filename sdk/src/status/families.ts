@@ -2,11 +2,12 @@
 import type { Client } from "../client/client.ts";
 import { newestBlock } from "../client/head.ts";
 import { isPrivate } from "../private/spec.ts";
-import { type JobId, sameAddress } from "../protocol/primitives.ts";
+import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { TRIAL_BLOCKS } from "../requester/children/keys.ts";
-import { retriedByDescription, retriedBySalt } from "../requester/children/retry-link.ts";
+import { idPrefixOf, retriedByDescription, retriedBySalt } from "../requester/children/retry-link.ts";
 import { JobTree, type Link, TASK_ROLES, type TreeJob } from "../requester/children/tree.ts";
+import { type CheckRecord, decodeRecord } from "../requester/pools/record.ts";
 import { readRecord } from "../requester/segments/record.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
@@ -28,6 +29,7 @@ const NAMED_OF_STREAM = 16;
 const LATER_SEGMENTS = /^Continues the long run (0x[0-9a-f]{64})\./;
 
 type NamedJob = Pick<TreeJob, "jobId" | "spec" | "hint">;
+type IsOneUser = (account: Address, other: Address) => boolean;
 
 export interface Kinship {
   readonly role: JobRole | undefined;
@@ -38,12 +40,17 @@ export interface Kinship {
 export class Families {
   readonly tree: JobTree = new JobTree();
   readonly #client: Client;
+  readonly #isOneUser: IsOneUser;
   readonly #storage: readonly string[];
   readonly #manifests = new Map<JobId, { readonly manifest: JobManifest | undefined; readonly at: number }>();
 
-  /** @param storage The network's services. Those that a stranger's job names are not asked. */
-  constructor(client: Client, storage: readonly string[]) {
+  /**
+   * @param storage The network's services. Those that a stranger's job names are not asked.
+   * @param isOneUser Whether one account may retry the job of another, as a browser does that of its user's laptop.
+   */
+  constructor(client: Client, storage: readonly string[], isOneUser: IsOneUser = sameAddress) {
     this.#client = client;
+    this.#isOneUser = isOneUser;
     this.#storage = storage.filter(isHttpAddress);
   }
 
@@ -89,6 +96,16 @@ export class Families {
     return { role: await this.#roleOf(job, link), root };
   }
 
+  /** What a public check, backup or redo says of itself. */
+  async recordOf(job: TreeJob): Promise<CheckRecord | undefined> {
+    const { description = "" } = (await this.#manifestOf(job)) ?? {};
+    try {
+      return this.tree.linkOf(job)?.role === "check" ? decodeRecord(job.jobId, description) : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
   async #linkOf(job: TreeJob, signal: AbortSignal | undefined): Promise<Link | undefined> {
     const { tree } = this;
     tree.add([job]);
@@ -116,10 +133,15 @@ export class Families {
     return (manifest.exclude ?? []).every((owner) => inherited.includes(owner));
   }
 
-  async #loadRetried({ spec }: TreeJob, signal: AbortSignal | undefined): Promise<void> {
-    const block = retriedBySalt(spec.salt)?.block;
+  async #loadRetried(job: TreeJob, signal: AbortSignal | undefined): Promise<void> {
+    const { spec } = job;
+    const { block, idPrefix } = retriedBySalt(spec.salt) ?? {};
     if (block === undefined || block > (await newestBlock(this.#client, 0, signal)).number) return;
-    this.tree.add(await postingsIn(this.#client, spec.requester, { fromBlock: block, toBlock: block, signal }));
+    const postings = await postingsIn(this.#client, undefined, { fromBlock: block, toBlock: block, signal });
+    const own = postings.filter((one) => this.#isOneUser(one.spec.requester, spec.requester));
+    this.tree.add(own);
+    const parent = own.find(({ jobId }) => idPrefixOf(jobId) === idPrefix);
+    if (parent !== undefined) this.tree.attach({ job, parent, role: "retry" });
   }
 
   /** Anybody can write a description, so it only says where to look. */

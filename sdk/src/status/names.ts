@@ -23,6 +23,15 @@ export class Names {
     return shortLine(user?.name ?? account, MAX_NAME);
   }
 
+  /** An account, and the others of its user. */
+  accountsLike(account: Address): readonly Address[] {
+    return userWithAccount(this.directory?.users ?? [], account)?.accounts ?? [account];
+  }
+
+  isOneUser(account: Address, other: Address): boolean {
+    return this.accountsLike(account).some((one) => sameAddress(one, other));
+  }
+
   machine(operator: Address): string | undefined {
     const machine = this.#machines.find((one) => sameAddress(one.operator, operator));
     return machine && shortLine(machine.name, MAX_NAME);

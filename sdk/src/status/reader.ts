@@ -4,7 +4,6 @@ import type { PostedJob } from "../client/events/jobs.ts";
 import { type BlockHead, newestBlock, requireBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
-import { logServicesOf } from "../logs/http.ts";
 import type { Lease } from "../mailbox/http.ts";
 import { directoryIfInvited } from "../pools/network-pool.ts";
 import { decodeExtension } from "../protocol/extension.ts";
@@ -12,12 +11,12 @@ import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts
 import type { JobState } from "../protocol/state.ts";
 import { leasesOf } from "../requester/track/leases.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
-import { buildManifestUri, parseManifestUri } from "../storage/manifest-uri.ts";
 import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
 import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
+import { atServices } from "./own-services.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
 import { Streams } from "./streams.ts";
 import { isInQueue, isLeftBehind, taskCounts, tasksInHand } from "./tasks.ts";
@@ -56,6 +55,7 @@ export class StatusReader {
   readonly #streams: Streams;
   readonly #blockTimes = new Map<number, number>();
   #jobs: OpenJobs | undefined;
+  #names = new Names(undefined);
   #last: Snapshot | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
@@ -63,7 +63,7 @@ export class StatusReader {
     this.#client = client;
     this.#options = options;
     this.#roster = new Roster(client);
-    this.#families = new Families(client, options.storage);
+    this.#families = new Families(client, options.storage, (...accounts) => this.#names.isOneUser(...accounts));
     this.#streams = new Streams(client, (job) => this.#atOwnServices(job));
   }
 
@@ -111,6 +111,7 @@ export class StatusReader {
 
   async #look(signal: AbortSignal | undefined): Promise<Snapshot> {
     const names = new Names(await directoryIfInvited(this.#client, signal));
+    this.#names = names;
     const head = await newestBlock(this.#client, 0, signal);
     const now = head.timestamp;
     this.#jobs ??= new OpenJobs(this.#client, await this.#openSince(names, head, signal));
@@ -137,11 +138,8 @@ export class StatusReader {
     return this.#last;
   }
 
-  /** Only the network's services are asked, whichever another user's job names. */
   #atOwnServices<Job extends Pick<JobState, "hint">>(job: Job): Job {
-    const hint = buildManifestUri({ ...parseManifestUri(job.hint), providers: this.#options.storage });
-    const [mailbox = ""] = logServicesOf(job);
-    return parseManifestUri(hint).providers.includes(mailbox) ? job : { ...job, hint };
+    return atServices(job, this.#options.storage);
   }
 
   #inScope({ posted }: OpenJobs): PostedJob[] {
