@@ -17,7 +17,14 @@ import {
   requireBalance,
   transfer,
 } from "@conun/sdk";
-import { accountStatement, fetchLiveness, joinStatement, sendHeartbeat, setUpAccount } from "@conun/sdk/internal/pools";
+import {
+  accountStatement,
+  fetchLiveness,
+  joinStatement,
+  sendHeartbeat,
+  sendStopOrder,
+  setUpAccount,
+} from "@conun/sdk/internal/pools";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
@@ -30,6 +37,7 @@ import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
 import { approve } from "../../sdk/src/client/actions/token.ts";
 import { uploadInputs } from "../../sdk/src/node/files/upload.ts";
 import { formerOwnersOf } from "../../sdk/src/pools/network-pool.ts";
+import { jobIdOf } from "../../sdk/src/protocol/spec.ts";
 import { fundsOf } from "../../sdk/src/requester/plan/chain-view.ts";
 import { failsWith } from "../../sdk/test/storage/helpers.ts";
 import { accountClient, localFiles } from "../../storage-node/test/local-files.ts";
@@ -666,6 +674,27 @@ describe("a closed network's gateways", function () {
     const signature = signer.signMessageSync(accountStatement(deployment.chainId, "regular"));
     const request = { account: signer.address, purpose: "job", amount: "0x0", signature };
     expect((await call(url, "conun_allowance", request)).error.message).to.equal("invalid signature");
+  });
+
+  it("record a stop for the jobs' own user and for the administrator, and for nobody else", async () => {
+    const clientFor = async (name, terms) => clientOf((await invite(name, terms)).at(0));
+    const stopped = () => [...validators[0].access.ledger.state.stopped.keys()];
+    const [postersLink] = await invite("poster");
+    const poster = await clientOf(postersLink);
+    await give(poster, "1");
+    const spec = await postDirectly(poster, "1");
+    const id = jobIdOf({ chainId: 31337, market: deployment.market, spec });
+    const account = spec.requester.toLowerCase();
+    const [stream, until] = [account.padEnd(66, "0"), spec.postingDeadline];
+    const other = await clientFor("colleague");
+    for (const one of [id, account, stream, word(1)]) {
+      expect((await failureOf(sendStopOrder(other, { ids: [one], until }))).message).to.contain("Only its user");
+    }
+    expect((await failureOf(sendStopOrder(other, { ids: [], until }))).message).to.contain("1 to 500 ids");
+    await sendStopOrder(await clientOf(postersLink), { ids: [id, account], until });
+    await sendStopOrder(await clientFor("head", { isAdministrator: true }), { ids: [stream], until });
+    await validators[0].access.sync();
+    expect(stopped()).to.eql([id, account, stream]);
   });
 
   it("read the chain again after an older release has skipped records", async () => {

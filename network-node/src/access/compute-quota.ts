@@ -1,7 +1,7 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import { MAX_MACHINES, min, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
-import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
+import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
 import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
@@ -10,6 +10,7 @@ import { type Call, CODES, Refusal } from "../gateway/calls.ts";
 import type { Access, Standing } from "./access.ts";
 import { advanceFor, jobAllowance } from "./advance.ts";
 import { denied } from "./denied.ts";
+import { stopRecordOf } from "./job-stop.ts";
 import { totalOf, type User } from "./ledger.ts";
 import { joinMachine } from "./machine-join.ts";
 import { periodOf, renewalText } from "./periods.ts";
@@ -19,7 +20,7 @@ import { signerOf } from "./signer.ts";
 
 /** Wei for gas and challenge bonds: in one grant, in one period, and with the stake of a worker or of a machine. */
 const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON, machine: BigInt(MACHINE_GAS_CON + 2) * CON } as const;
-/** Accounts and followers that a validator records for one user in an hour; it pays their gas. */
+/** Accounts, followers and stops that a validator records for one user in an hour; it pays their gas. */
 const RECORDS = { count: 200, ms: 3_600_000 } as const;
 /** Milliseconds in which an admitted transaction reaches geth. */
 const ARRIVAL_MS = 45_000;
@@ -100,7 +101,7 @@ export class ComputeQuota {
     return this.#inTurn(user, (pending) => this.#bind(user, pending, account.toLowerCase()));
   }
 
-  /** Answers `conun_allowance`, `conun_join` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
+  /** Answers `conun_allowance`, `conun_join`, `conun_stop` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
   async answer({ method, params }: Call, { user, machine }: Standing): Promise<object> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
@@ -119,6 +120,12 @@ export class ComputeQuota {
       );
     }
     if (user.machines !== undefined) throw denied(ONLY_WORK);
+    if (method === STOP_METHOD) {
+      await this.#inTurn(user, async (pending) =>
+        this.#record(pending, await stopRecordOf(this.#access, await this.#client(), user, params)),
+      );
+      return {};
+    }
     const [peer] = followParams.safeParse(params).data ?? [];
     if (peer === undefined) throw new Refusal(CODES.params, "a node id has 40 hexadecimal digits");
     await this.#inTurn(user, (pending) => this.#follow(user, pending, peer));
@@ -291,7 +298,8 @@ export class ComputeQuota {
     const now = this.#access.now();
     pending.recordedAt = pending.recordedAt.filter((at) => now - at < RECORDS.ms);
     if (pending.recordedAt.length >= RECORDS.count + (record.kind === "machine" ? MAX_MACHINES : 0)) {
-      throw denied(`An invitation can use ${RECORDS.count} new accounts an hour.`);
+      const what = record.kind === "stop" ? `stop ${RECORDS.count} jobs` : `use ${RECORDS.count} new accounts`;
+      throw denied(`An invitation can ${what} an hour.`);
     }
     pending.recordedAt.push(now);
     await sendRecord(await this.#client(), record);

@@ -1,5 +1,5 @@
 import { LOAD_METHOD } from "@conun/sdk/internal";
-import { JOIN_METHOD } from "@conun/sdk/internal/pools";
+import { JOIN_METHOD, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, FOLLOW_METHOD, RELAY_METHOD } from "@conun/sdk/protocol";
 import { LIMITS } from "./limits.ts";
 
@@ -9,7 +9,14 @@ const costing = (points: number, methods: readonly string[]) => methods.map((met
 const COSTLY = ["eth_call", "eth_estimateGas", "eth_getLogs", "eth_getBlockReceipts", "eth_feeHistory", "eth_getProof"];
 
 /** Methods that the validator answers itself, mostly with a transaction that it pays for. */
-export const OWN_METHODS: readonly string[] = [RELAY_METHOD, ALLOWANCE_METHOD, FOLLOW_METHOD, JOIN_METHOD, LOAD_METHOD];
+export const OWN_METHODS: readonly string[] = [
+  RELAY_METHOD,
+  ALLOWANCE_METHOD,
+  FOLLOW_METHOD,
+  JOIN_METHOD,
+  LOAD_METHOD,
+  STOP_METHOD,
+];
 
 /** What clients, wallets and explorers need, with its points. Nothing of it leaves anything in geth but a transaction. */
 const METHODS: ReadonlyMap<string, number> = new Map([

@@ -21,7 +21,8 @@ export {
   userWithAccount,
 } from "../access/directory.ts";
 export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
-export { JOIN_METHOD } from "../access/methods.ts";
+export { JOIN_METHOD, STOP_METHOD } from "../access/methods.ts";
+export { IDS_PER_STOP, STOPPED_SECONDS, sendStopOrder, stopOrdersFor } from "../access/stop-order.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export {
@@ -104,6 +105,7 @@ export {
 export { trustedPoolIn } from "../mailbox/trust.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { continuesJob } from "../requester/children/retry-link.ts";
+export { sameInputs, sameSettings } from "../requester/children/same.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";

@@ -49,6 +49,7 @@ export async function cancelIfStopped(
   });
   if (!unstopped) return;
   watch.cancelled.delete(id);
-  const message = "The job was cancelled by the network's administrator, and a machine has not given its tasks back.";
+  const message =
+    "The job was cancelled by the network's administrator or in the web app, and a machine has not given its tasks back.";
   throw failure("NO_MATCH", message, { details: { jobId: id }, hint: "`conun status` shows which machines are off." });
 }

@@ -38,6 +38,6 @@ export async function requireNotStopped(job: JobView, signal: AbortSignal | unde
   const isListed = getDirectory(job.client, { signal }).then((directory) => isStoppedByAdministrator(directory, job));
   await Promise.all([
     refuseIf(hasStreamStop(job, signal), "with `conun job cancel`"),
-    refuseIf(isListed, "by the network's administrator"),
+    refuseIf(isListed, "by the network's administrator or in the web app"),
   ]);
 }

@@ -24,7 +24,7 @@ export async function unsolvedError(
   if (waiting > 0 && (await wasCancelled(client, state))) {
     const hint = `If they are still wanted, \`conun job retry ${state.jobId}\` posts them again.`;
     const isStopped = await wasStoppedByAdministrator(client, { id: state.jobId, spec: state.spec });
-    const by = isStopped ? " by the network's administrator" : "";
+    const by = isStopped ? " by the network's administrator or in the web app" : "";
     return failure("NO_MATCH", `${missing} have no result: the job was cancelled${by}.`, { ...options, hint });
   }
   if (waiting > 0) {

@@ -137,7 +137,7 @@ function progressRows(state: JobState, { leases, names, now, mayRun }: Circumsta
   const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
   const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
   return [
-    ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
+    ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator or in the web app" : "open"],
     ["progress", progressText(taskCounts(actual, now, leases), mayRun ? "running or waiting" : "waiting")],
     ["leased batches", leased.join(", ") || undefined],
   ];
