@@ -41,8 +41,6 @@ describe("a job on its page", () => {
     expect(countTasks(job(), states)).to.include({ done: 3, working: 3, waiting: 1 });
     expect(situationOf(countTasks(job(), states))).to.equal("working");
     expect(situationOf(countTasks(job(), statesOf(job(), 0)))).to.equal("fresh");
-    expect(statesOf(job({ batches }), 0, [0n, 2n]), "leased").to.deep.equal(["done", "working", "working"]);
-    expect(statesOf(job({ batches }), 1000, [2n])[2]).to.equal("returned");
     const over = statesOf(job({ batches: new Map([[0, batchOf("settled", [])]]) }), 1000);
     expect(over).to.deep.equal(["done", "returned", "returned"]);
     expect(situationOf(countTasks(job(), over))).to.equal("partly");

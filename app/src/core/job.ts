@@ -20,13 +20,11 @@ export const isOver = ({ isClosed, deadline }: Pick<JobView, "isClosed" | "deadl
   isClosed || now >= deadline;
 
 /** One state for each batch, in order. What nobody will compute any more is money that comes back. */
-export function statesOf(job: JobView, now: number, leased: readonly bigint[] = []): readonly CellState[] {
-  const running = new Set(isOver(job, now) ? [] : leased.map(Number));
+export function statesOf(job: JobView, now: number): readonly CellState[] {
   const untouched = isOver(job, now) ? "returned" : "waiting";
   return Array.from({ length: batchCount(job) }, (_, number) => {
     const batch = job.batches.get(number);
     const state = batch === undefined ? "waiting" : cellOf(batch);
-    if (state === "waiting" && running.has(number)) return "working";
     return state === "waiting" || state === "wrong" ? (untouched === "returned" ? untouched : state) : state;
   });
 }

@@ -12,6 +12,8 @@ export interface RunLog extends Pick<LogEntry, "task" | "run" | "purpose" | "ope
   /** The unfinished last line, such as a progress bar. */
   partial: string | undefined;
   end: RunEnd | undefined;
+  /** Whether it has no end although its task has one, as when its machine was switched off. */
+  readonly isSuperseded?: boolean;
 }
 
 /** What a page keeps. `conun job logs` prints everything. */
@@ -20,7 +22,7 @@ export const KEPT = { runs: 100, lines: 1_000, characters: 100_000 } as const;
 export const hasFailed = ({ end }: RunLog): boolean =>
   !end?.isDiscarded && (end?.exceeded !== undefined || (end?.exitCode ?? 0) !== 0);
 
-const rankOf = (run: RunLog): number => (hasFailed(run) ? 0 : run.end === undefined ? 1 : 2);
+const rankOf = (run: RunLog): number => (hasFailed(run) ? 0 : run.end === undefined && !run.isSuperseded ? 1 : 2);
 
 function append(run: RunLog, line: string | number): void {
   run.partial = undefined;
@@ -43,7 +45,10 @@ export class RunLogs {
 
   /** Copies, so that components see a change. Failed runs come first, then unfinished ones. */
   get runs(): RunLog[] {
-    const copies = Array.from(this.#runs.values(), (run) => ({ ...run }));
+    const all = [...this.#runs.values()];
+    const isOwn = ({ purpose }: RunLog): boolean => purpose === "task" || purpose === "backup";
+    const ended = new Set(all.filter((run) => isOwn(run) && run.end?.seconds !== undefined).map(({ task }) => task));
+    const copies = all.map((run) => ({ ...run, isSuperseded: isOwn(run) && !run.end && ended.has(run.task) }));
     return copies.sort((a, b) => rankOf(a) - rankOf(b) || a.task - b.task || a.run - b.run);
   }
 

@@ -7,12 +7,14 @@ const MARGIN = 5;
 /** SVG paths from the end of a bar, so that no kind is told by its colour alone. */
 export const SYMBOLS: Readonly<Record<BarKind, string>> = {
   computed: "",
+  finished: "m-3-3h6v6h-6z",
   running: "m-3-4l6 4l-6 4z",
   released: "m-1-4.5h2v9h-2z",
   audit: "m-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0z",
   takeover: "m0-5l5 5l-5 5l-5-5z",
   expired: "m-4-4h8l-8 8h8z",
   refuted: "m-4-4l8 8m0-8l-8 8",
+  failed: "m-4-4l8 8m0-8l-8 8",
 };
 
 /** The horizontal position of a time in a row that is `width` pixels wide. */

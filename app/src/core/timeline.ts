@@ -1,7 +1,17 @@
 import type { Attempt, JobView } from "@conun/sdk/history";
 
 /** The kinds of attempts that the timeline tells apart, in drawing order: later ones cover earlier ones. */
-export const BAR_KINDS = ["computed", "running", "released", "audit", "takeover", "expired", "refuted"] as const;
+export const BAR_KINDS = [
+  "computed",
+  "finished",
+  "running",
+  "released",
+  "audit",
+  "takeover",
+  "expired",
+  "refuted",
+  "failed",
+] as const;
 export type BarKind = (typeof BAR_KINDS)[number];
 
 /** One attempt at a batch. Times are seconds since the job was posted. */
@@ -66,7 +76,12 @@ export function timelineOf(
       return { owner: attempt.owner, bar: { batch, kind, from: claimed - postedAt, to: end - postedAt } };
     }),
   );
-  all.sort((a, b) => a.bar.from - b.bar.from);
+  return timelineFrom(all);
+}
+
+/** Puts bars into the rows of their workers. */
+export function timelineFrom(bars: readonly { readonly owner: string; readonly bar: Omit<Bar, "lane"> }[]): Timeline {
+  const all = [...bars].sort((a, b) => a.bar.from - b.bar.from);
   const byOwner = Object.entries(Object.groupBy(all, ({ owner }) => owner));
   const rows = byOwner.map(([owner, own = []]) =>
     rowOf(

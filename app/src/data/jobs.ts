@@ -1,9 +1,8 @@
-import { type JobRow, jobNews, jobsPage, type Question, SubgraphUnusable } from "@conun/sdk/history";
+import { jobNews, jobsPage, type Question, SubgraphUnusable } from "@conun/sdk/history";
 import { useEffect, useMemo } from "preact/hooks";
 import type { JobsFilter } from "../core/jobs.ts";
 import { chronicle } from "./history.ts";
 import { JobsFeed, type JobsSource } from "./jobs-feed.ts";
-import { network } from "./network.ts";
 import { chainTime } from "./now.ts";
 import { type Query, useQuery } from "./query.ts";
 
@@ -25,29 +24,12 @@ function sourceOf({ isOpen, ...filter }: JobsFilter): JobsSource {
       return chronicle().ask(question, signal, "chain");
     }
   };
-  // A lab has few jobs, and its storage knows all their names, with or without a subgraph.
-  const isLab = network().closed === true;
-  const isSearchedHere = isLab && filter.name !== "";
-  const now = () => ({ ...filter, ...(isSearchedHere && { name: "" }), openAt: isOpen ? chainTime() : undefined });
-  // Elsewhere, a subgraph has told all that it knows.
-  const names: JobsSource["names"] = async (ids, signal) =>
-    failures < PATIENCE && !isLab ? new Map() : (await import("./names.ts")).namesOf(ids, signal);
-  const searchable = async (rows: readonly JobRow[], signal: AbortSignal): Promise<readonly JobRow[]> => {
-    if (!isSearchedHere) return rows;
-    const nameless = rows.flatMap(({ id, name }) => (name === undefined ? id : []));
-    const found = await names(nameless, signal);
-    return rows.map((row) => ({ ...row, name: row.name ?? (found.get(row.id) || undefined) }));
-  };
+  const now = () => ({ ...filter, openAt: isOpen ? chainTime() : undefined });
   return {
-    page: async (after, first, signal) => {
-      const page = await ask(jobsPage(now(), first, after), signal);
-      return { ...page, rows: await searchable(page.rows, signal), ...(isSearchedHere && { total: undefined }) };
-    },
-    news: async (question, signal) => {
-      const news = await ask(jobNews(now(), question), signal);
-      return { ...news, fresh: await searchable(news.fresh, signal) };
-    },
-    names,
+    page: (after, first, signal) => ask(jobsPage(now(), first, after), signal),
+    news: (question, signal) => ask(jobNews(now(), question), signal),
+    // A subgraph has told all that it knows.
+    names: async (ids, signal) => (failures < PATIENCE ? new Map() : (await import("./names.ts")).namesOf(ids, signal)),
   };
 }
 

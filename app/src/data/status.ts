@@ -1,9 +1,7 @@
-import { getDirectory, isStoppedByAdministrator } from "@conun/sdk/internal/pools";
-import { leasedBatches, type NetworkStatus, type QueuedJob, StatusReader } from "@conun/sdk/internal/status";
+import { type NetworkStatus, type QueuedJob, StatusReader } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
 import type { UsageReport } from "@conun/sdk/protocol";
 import { chainClient } from "./client.ts";
-import { jobHandle } from "./job-handle.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";
 
@@ -27,22 +25,6 @@ export const useRecentJobs = (): Query<readonly QueuedJob[]> =>
   useQuery("recent jobs", async (signal) => (await statusReader()).recent(RECENT_JOBS, signal), {
     every: EVERY_MS.recent,
   });
-
-/** Whether the administrator has stopped a job, which then stays open on the chain. */
-export function useIsStopped(id: string): boolean {
-  const isStopped = async (signal: AbortSignal): Promise<boolean> =>
-    isStoppedByAdministrator(await getDirectory(await chainClient(), { signal }), await jobHandle(id));
-  return useQuery(`stopped ${id}`, isStopped, { every: EVERY_MS.recent }).known.value.data === true;
-}
-
-/** The batches that a trusted lab's workers run without a claim. @param id Undefined if there can be none. */
-export function useLeased(id: string | undefined): readonly bigint[] | undefined {
-  const read = async (signal: AbortSignal): Promise<readonly bigint[]> => {
-    const job = await jobHandle(id as string);
-    return leasedBatches(job.client, await job.state({ signal }), signal);
-  };
-  return useQuery(id && `leased ${id}`, read, { every: EVERY_MS.status }).known.value.data;
-}
 
 /** The reader's own usage, or everybody's for the administrator: of a month, or else of the current quota period. */
 export function useUsage(month: string | undefined): Query<UsageReport> {

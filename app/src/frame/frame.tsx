@@ -6,7 +6,7 @@ import { relativeTime } from "../core/format.ts";
 import { OLD, source } from "../data/history.ts";
 import { chooseNetwork, networks } from "../data/network.ts";
 import { now } from "../data/now.ts";
-import { closedRoutes, routes } from "../pages/routes.ts";
+import { routesOf, showsMembers } from "../pages/routes.ts";
 import { Mark } from "../parts/account.tsx";
 import { Preferences } from "../parts/preferences.tsx";
 import { Routes } from "../parts/routes.tsx";
@@ -16,13 +16,9 @@ import { account } from "../wallet/account.ts";
 import { MissingNetwork } from "./missing-network.tsx";
 
 const LINKS = ["jobs", "workers", "activity", "economy", "earn"] as const;
-/** On a closed network, the market's pages move to the footer. */
-const CLOSED_LINKS = {
-  top: ["status", "jobs", "activity"],
-  bottom: ["workers", "economy", "earn", "pay", "me"],
-} as const;
+const CLOSED_LINKS = ["status", "jobs"] as const;
 
-type LinkName = (typeof CLOSED_LINKS)["top" | "bottom"][number];
+type LinkName = (typeof LINKS | typeof CLOSED_LINKS)[number] | "pay";
 
 function isClosed(): boolean | undefined {
   const known = networks.value;
@@ -86,12 +82,12 @@ function Header(): JSX.Element {
         {t.menu}
       </button>
       <nav id="pages" class={open.value ? "open" : ""} aria-label={t.menu}>
-        {(isClosed() ? CLOSED_LINKS.top : LINKS).map(linkTo)}
-        {known.state === "ready" && known.chosen.members ? <Link path="/members" label={t.members} /> : null}
+        {(isClosed() ? CLOSED_LINKS : LINKS).map(linkTo)}
+        {known.state === "ready" && showsMembers(known.chosen) ? <Link path="/members" label={t.members} /> : null}
         <span class="grow" />
         {isClosed() ? null : linkTo("pay")}
-        {isClosed() && account.value === undefined ? null : <Link path="/me" label={<Me />} />}
-        <Link path="/new" label={t.post} kind="button small" />
+        {isClosed() ? null : <Link path="/me" label={<Me />} />}
+        {isClosed() ? null : <Link path="/new" label={t.post} kind="button small" />}
       </nav>
     </header>
   );
@@ -103,9 +99,8 @@ function Footer(): JSX.Element {
   return (
     <footer class="bottom">
       {age < OLD ? null : <span>{t.asOf(relativeTime(time, now.value, language.value))}</span>}
-      <a href={href("/about")}>{t.about}</a>
-      <a href={href("/disputes")}>{t.disputes}</a>
-      {isClosed() ? CLOSED_LINKS.bottom.map(linkTo) : null}
+      {isClosed() ? null : <a href={href("/about")}>{t.about}</a>}
+      {isClosed() ? null : <a href={href("/disputes")}>{t.disputes}</a>}
       {known.state === "ready" ? (
         <label>
           {t.network}{" "}
@@ -138,7 +133,7 @@ export function Frame(): JSX.Element {
       </button>
       <Header />
       <main id="main" tabIndex={-1}>
-        {chosen ? <Routes key={chosen.id} routes={chosen.closed ? closedRoutes : routes} /> : <MissingNetwork />}
+        {chosen ? <Routes key={chosen.id} routes={routesOf(chosen)} /> : <MissingNetwork />}
       </main>
       <Footer />
     </>

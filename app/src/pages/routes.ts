@@ -1,3 +1,4 @@
+import type { Network } from "../data/network.ts";
 import type { Route } from "../parts/routes.tsx";
 
 /** Every page of the app; the code of each is loaded when somebody goes there. */
@@ -29,5 +30,19 @@ export const routes: readonly Route[] = [
   ["/economy/vote/:id", () => import("./economy/vote.tsx")],
 ];
 
-/** A closed network opens on its machines and its queue. */
-export const closedRoutes: readonly Route[] = [["/", () => import("./status/status.tsx"), "status"], ...routes];
+/** A closed network opens on its machines and its queue, and has none of the market's pages. */
+const closedRoutes: readonly Route[] = [
+  ["/", () => import("./status/status.tsx"), "status"],
+  ["/jobs", () => import("./jobs/lab.tsx")],
+  ["/job/:id", () => import("./job/lab/job.tsx")],
+];
+const closedWithMembers = [...closedRoutes, ...routes.filter(([path]) => path === "/members")];
+
+/** A lab with one server has no validators to compare. */
+export const showsMembers = ({ closed, members }: Network): boolean =>
+  members !== undefined && (!closed || members.length > 1);
+
+export function routesOf(network: Network): readonly Route[] {
+  if (!network.closed) return routes;
+  return showsMembers(network) ? closedWithMembers : closedRoutes;
+}

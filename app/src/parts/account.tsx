@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { href } from "../browser/place.ts";
 import { shortHex } from "../core/format.ts";
 import { markOf } from "../core/mark.ts";
-import { nameOf } from "../data/network.ts";
+import { nameOf, networks } from "../data/network.ts";
 
 /** The picture of an address; it says nothing that the text beside it does not. */
 export function Mark({ address }: { readonly address: string }): JSX.Element {
@@ -18,10 +18,13 @@ export function Mark({ address }: { readonly address: string }): JSX.Element {
 /** An account: its picture and its name or short address, leading to what it did on the market. */
 export function Account({ address }: { readonly address: string }): JSX.Element {
   const name = nameOf(address);
+  const known = networks.value;
+  // A closed network has no pages of accounts.
+  const Tag = known.state === "ready" && known.chosen.closed ? "span" : "a";
   return (
-    <a class="account" href={href(`/account/${address}`)} title={address}>
+    <Tag class="account" {...(Tag === "a" && { href: href(`/account/${address}`) })} title={address}>
       <Mark address={address} />
       {name === undefined ? <code>{shortHex(address)}</code> : <bdi>{name}</bdi>}
-    </a>
+    </Tag>
   );
 }

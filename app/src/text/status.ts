@@ -34,16 +34,13 @@ export const statusWords = texts({
     omitted: (jobs: string) => `Older open jobs that are not listed: ${jobs}`,
     unnamed: "Private or unnamed job",
     posted: "posted",
-    done: (some: string, all: string) => `${some} of ${all} done`,
     running: (tasks: string, machines: string) => `${tasks} running${machines && ` on ${machines}`}`,
     waiting: (tasks: string) => `${tasks} waiting`,
     stopped: (tasks: string) => `${tasks} without a result`,
-    stoppedJob: "The administrator has stopped this job, or its user's invitation has ended. No further task will run.",
     why: "Why tasks wait",
     others: (machines: string) => `${machines} more`,
     busyFor: (users: string) => `busy with jobs of ${users}`,
     finished: "Recently finished",
-    finishedNote: "A failed task also counts as done. Its log shows how it ended.",
     allJobs: "All jobs",
 
     usage: "Usage",
@@ -97,16 +94,13 @@ export const statusWords = texts({
     omitted: (jobs: string) => `표시되지 않은 이전 작업: ${jobs}개`,
     unnamed: "비공개 또는 이름 없는 작업",
     posted: "올린 때",
-    done: (some: string, all: string) => `${all}개 중 ${some}개 완료`,
     running: (tasks: string, machines: string) => `${machines && `${machines}에서 `}${tasks}개 실행 중`,
     waiting: (tasks: string) => `${tasks}개 대기 중`,
     stopped: (tasks: string) => `${tasks}개 결과 없음`,
-    stoppedJob: "관리자가 이 작업을 중지했거나 사용자의 초대가 끝났습니다. 남은 일감은 실행되지 않습니다.",
     why: "대기 이유",
     others: (machines: string) => `그 외 ${machines}대`,
     busyFor: (users: string) => `${users}의 작업 실행 중`,
     finished: "최근 끝난 작업",
-    finishedNote: "실패한 일감도 완료로 셉니다. 어떻게 끝났는지는 로그에 나옵니다.",
     allJobs: "모든 작업",
 
     usage: "사용량",
@@ -160,7 +154,7 @@ export const stateWords = texts({
 /** Each follows the names of machines, unless the cause is the job's own. */
 export const causeWords = texts({
   en: {
-    budget: "The job's budget does not cover another batch",
+    budget: "The quota reserved for this job does not cover more tasks now",
     "no-machines": "No machine has joined",
     starting: "about to start",
     loading: "loading the image or program",
@@ -179,7 +173,7 @@ export const causeWords = texts({
     "no-report": "no reason reported",
   },
   ko: {
-    budget: "작업의 예산이 다음 묶음에 모자랍니다",
+    budget: "이 작업에 예약된 할당량으로는 지금 일감을 더 실행할 수 없습니다",
     "no-machines": "참여한 컴퓨터가 없습니다",
     starting: "곧 시작",
     loading: "프로그램을 불러오는 중",

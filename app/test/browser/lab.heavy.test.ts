@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
 import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
 import { testImage } from "../../../test/lib/podman.ts";
-import type { Program } from "../../../test/lib/process.ts";
+import { type Program, start } from "../../../test/lib/process.ts";
 import { barriers } from "../lib/axe.ts";
 import { expectDraining, expectInvitations, expectLoadCharts } from "../lib/lab-machines.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
@@ -15,6 +15,9 @@ const EVE = "<u>eve</u>";
 const MARKUP = "<img src=x onerror=alert(1)>";
 const TRAINING = `printf '\\033[31m%s\\033[0m\\n' '${MARKUP}' >&2; n=0; while :; do n=$((n+1)); echo "epoch $n" >&2; sleep 3; done`;
 const BRIEF = "echo reading >&2; dd if=/dev/zero of=/dev/null bs=20M count=2 status=none; sleep 2; cat";
+/** What a task does depends on its input. */
+const MIXED = `read x; case $x in exit) echo '${MARKUP}' >&2; exit 3;; memory) dd if=/dev/zero of=/dev/null bs=200M count=1;; long) sleep 3600;; esac; sleep 1; echo "got $x"`;
+const MONEY = /\bCON\b|\$|earned|stake|chain|budget|refund|\bfinal\b/i;
 
 describeWithEngines("the web app of a lab", () => {
   const opened = new AsyncDisposableStack();
@@ -25,6 +28,8 @@ describeWithEngines("the web app of a lab", () => {
   let page: Page;
   let errors: readonly string[];
   let evesInvitation: string;
+  let adasPage: Page;
+  let mixed: string;
 
   async function open(invitation, look = {}) {
     const visited = await visit(invitation, { ...look, context: { ignoreHTTPSErrors: true, serviceWorkers: "block" } });
@@ -45,6 +50,17 @@ describeWithEngines("the web app of a lab", () => {
     expect(await on.locator("main :is(img, u)").count()).to.equal(0);
   }
 
+  async function expectLabPage(on) {
+    await expectSound(on);
+    expect(await on.locator("body").textContent()).not.to.match(MONEY);
+  }
+  const press = (name, on = adasPage) => on.getByRole("button", { name, exact: true }).last().click();
+  const idOn = (on) => on.url().split("/").at(-1);
+  async function openJob(on, hasText) {
+    await on.goto(on.url().replace(/#.*/, "#/jobs"));
+    await on.locator(".job-table > li").filter({ hasText }).getByRole("link").click();
+  }
+
   before(async function () {
     if (!hasBrowser) return this.skip();
     lab = opened.use(await startLab());
@@ -53,21 +69,27 @@ describeWithEngines("the web app of a lab", () => {
   });
   after(() => opened.disposeAsync());
 
-  it("opens on the empty lab, with the market's pages in the footer", async () => {
+  it("opens on the empty lab, without the market's pages", async () => {
     await page.getByText("No machine has joined yet").waitFor();
     await row("Usage", "admin").waitFor();
-    const links = await page.locator("#pages a").allTextContents();
-    expect(links).to.deep.equal(["Status", "Jobs", "Activity", "Validators", "Post work"]);
+    expect(await page.locator("#pages a, footer a").allTextContents()).to.deep.equal(["Status", "Jobs"]);
     await expectSound(page);
-    await page.locator("footer").getByRole("link", { name: "Economy" }).click();
-    await page.getByRole("heading", { name: "Where fees go" }).waitFor();
+    for (const path of ["economy", "disputes", "earn", "pay", "me", "new"]) {
+      await page.getByRole("link", { name: "Jobs", exact: true }).click();
+      await page.getByText("Nobody has posted a job yet").waitFor();
+      await page.goto(page.url().replace("jobs", path));
+      await page.getByRole("heading", { name: "Page not found." }).waitFor();
+    }
     await page.getByRole("link", { name: "Status" }).click();
   });
 
-  it("shows a finished job with its time, memory, hourly price and thread-hours", async () => {
+  it("shows a finished job with its time, memory and thread-hours", async () => {
     const invitation = await lab.invite("desktops --worker --machines 2");
     const desktop = (name) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "2" } });
-    [ada, elm] = await Promise.all([lab.user("ada"), desktop("elm"), desktop("oak")]);
+    const adasInvitation = await lab.invite("ada");
+    ada = lab.computer("ada");
+    [elm] = await Promise.all([desktop("elm"), desktop("oak"), ada.run("conun login", { input: adasInvitation })]);
+    adasPage = (await open(adasInvitation)).page;
     await row("Machines", /oak.*Idle.*0 of 2/).waitFor();
     mkdirSync(join(ada.folder, "reads"));
     writeFileSync(join(ada.folder, "reads", "one"), "ACGT");
@@ -79,17 +101,57 @@ describeWithEngines("the web app of a lab", () => {
     expect(time).to.deep.include({ threadHours: (2 * Number(steps)) / 1e6 / 3600, estimatedThreadHours: 0 });
     await row("Usage", `ada${Number(time.threadHours.toPrecision(3))}`).waitFor();
 
-    await job(/align reads.*ada.*1 of 1 done/)
+    await job(/align reads.*ada.*1 of 1 succeeded/)
       .getByRole("link")
       .click();
-    await page.locator(".job-by").getByText("ada").waitFor();
+    await page.getByText(/ada · .*Readable by lab members/).waitFor();
     await page.getByText(/(oak|elm) · succeeded · .*sec · peak memory \d+ MiB/).waitFor();
-    await page.getByText("One hour of a task: 0.648 CON").waitFor();
-    await expectSound(page);
+    await page.getByText(/used 0\.00\d+ thread-hours, with 2 threads each/).waitFor();
+    await expectLabPage(page);
     await page.goto(`${page.url()}?task=0`);
-    await page.getByRole("dialog").getByText("at 0.648 CON per hour").waitFor();
     await page.getByRole("dialog").getByRole("log").getByText("reading").waitFor();
     await page.keyboard.press("Escape");
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("shows failed tasks with their causes, and lets their user stop the job and retry them", async () => {
+    const options = "--lines - --memory 64 --batch-size 1 --check 0 --no-wait";
+    await ada.run(map("mixed", options, MIXED), { input: "fine\nexit\nmemory\nlong\n" });
+    const progress = /1 of 4 succeeded · 2 failed \(exit code 3, out of memory\) · 1 running/;
+    await job(progress).locator('[data-part="failed"]').waitFor();
+    await openJob(adasPage, progress);
+    mixed = idOn(adasPage);
+    const failures = adasPage.locator(".job-failures > li");
+    await failures
+      .filter({ hasText: /Task 1 exit code 3 · (oak|elm)/ })
+      .getByText(MARKUP)
+      .waitFor();
+    await failures.filter({ hasText: "Task 2 out of memory" }).waitFor();
+    await adasPage.locator(".job-timeline").getByText("failed 2").waitFor();
+    await expectLabPage(adasPage);
+
+    await press("Stop job");
+    await adasPage.getByRole("heading", { name: "Stop your job?" }).waitFor();
+    await press("Stop job");
+    await adasPage.getByText("The job ended before all its tasks had run.").waitFor();
+    await press("Retry unfinished tasks");
+    await adasPage.getByText(/inputs and limits: 1–3\./).waitFor();
+    await adasPage.getByText("--failed --memory MIB").waitFor();
+    await expectLabPage(adasPage);
+    await press("Retry");
+    await adasPage.getByText("0 of 3 succeeded · 2 failed (exit code 3, out of memory) · 1 running").waitFor();
+
+    await openJob(page, "mixed");
+    await page
+      .locator(".job-table > li", { hasText: /Retry.*ada.*2 failed/ })
+      .getByRole("link")
+      .click();
+    await page.getByRole("link", { name: `Retry for job ${mixed.slice(0, 10)}` }).waitFor();
+    await press("Stop job", page);
+    await page.getByRole("heading", { name: "Stop this job of ada?" }).waitFor();
+    await press("Stop job", page);
+    await page.getByText("1 without a result").waitFor();
+    expect(await page.getByRole("button", { name: /Retry/ }).count()).to.equal(0);
     await page.getByRole("link", { name: "Status" }).click();
   });
 
@@ -100,7 +162,12 @@ describeWithEngines("the web app of a lab", () => {
     await row("Usage", "ada~").waitFor();
     expect((await ada.run("conun network usage")).out).to.match(/never +~0\.\d+ +0\n\n~ Partly estimated/);
     await job("Spot check").getByRole("link").first().click();
-    await page.getByText("One hour of a task: 0.324 CON").waitFor();
+    await page.getByText("cannot tell which tasks failed").waitFor();
+    expect(await page.locator('[data-part="succeeded"]').count()).to.equal(0);
+    await adasPage.goto(adasPage.url().replace(/#.*/, `#/job/${idOn(page)}`));
+    await press("Retry failed tasks");
+    await adasPage.getByText(/has its key.*conun job retry 0x\w{8} --failed/).waitFor();
+    await press("Close");
     await page.getByRole("link", { name: "Status" }).click();
   });
 
@@ -113,7 +180,7 @@ describeWithEngines("the web app of a lab", () => {
       if (response.url().includes("/ipfs/"))
         largest = Math.max(largest, (await response.body().catch(() => "")).length);
     });
-    await job(/head.*1 of 1 done/)
+    await job(/head.*1 of 1 succeeded/)
       .getByRole("link")
       .click();
     const saving = page.waitForEvent("download");
@@ -122,7 +189,7 @@ describeWithEngines("the web app of a lab", () => {
     await page.goto(`${page.url()}?task=0`);
     const dialog = page.getByRole("dialog");
     for (const text of ["<u>a.fq (4 byte", "<u>a.bam 11 MB", "run: conun job get 0x", "succeeded"])
-      await dialog.getByText(text).waitFor();
+      await dialog.getByText(text).first().waitFor();
     expect(await dialog.textContent()).not.to.match(/stopped|conun\/files|Download/);
     expect(largest).to.be.within(1, 100_000);
     await page.keyboard.press("Escape");
@@ -162,6 +229,10 @@ describeWithEngines("the web app of a lab", () => {
     await job("classify").getByRole("link").click();
     await page.getByRole("heading", { name: "classify photos" }).waitFor();
     await page.getByText("elm: off").waitFor();
+    await press("Stop job", page);
+    await page.getByRole("heading", { name: "Stop this job of ada?" }).waitFor();
+    await press("Stop job", page);
+    await page.getByText("3 without a result").waitFor();
     await page.getByRole("link", { name: "Status" }).click();
     expect(errors).to.deep.equal([]);
   });
@@ -181,6 +252,40 @@ describeWithEngines("the web app of a lab", () => {
       .getByRole("link")
       .click();
     await page.getByText("No further task will run.").waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("gives the results of a retry to the command that it names, and frees the retry's quota", async () => {
+    await openJob(adasPage, "classify photos");
+    await press("Retry unfinished tasks");
+    await adasPage.getByRole("heading", { name: "Run 3 tasks again?" }).waitFor();
+    await press("Retry");
+    await adasPage.getByText("All 3 tasks succeeded.").waitFor();
+    const command = await adasPage.getByText(/^conun job get 0x/).textContent();
+    await ada.run(`${command} --early --out again`);
+    expect(readFileSync(join(ada.folder, "again", "2.out"), "utf8").trim()).to.equal("3");
+    expect((await ada.run(`conun job describe ${idOn(adasPage)}`)).out).to.match(/state +closed/);
+    await adasPage.goto("about:blank");
+  });
+
+  it("shows a trusted lab's task stream as one job with its failures, and stops it", async () => {
+    await lab.server.run("conun network trust");
+    const inputs = ["fine", "exit", "fine", "exit", "long"];
+    const program = start("app/test/lib/stream.ts", [mixed, ...inputs], {
+      name: "stream",
+      folder: ada.folder,
+      env: ada.env,
+    });
+    opened.defer(async () => void (await program.end()));
+    await openJob(page, /search.*2 of 5 succeeded · 2 failed \(exit code 3\) · 1 running/);
+    await page.locator(".job-failures > li").nth(1).getByText(MARKUP).waitFor();
+    await page.locator(".job-timeline").getByText("failed 2").waitFor();
+    await expectLabPage(page);
+    await press("Stop job", page);
+    await page.getByText("The program that sends these tasks gets an error.").waitFor();
+    await press("Stop job", page);
+    expect(await program.ended).to.equal(1);
+    expect(program.log).to.contain("in the web app");
     await page.getByRole("link", { name: "Status" }).click();
   });
 

@@ -104,8 +104,8 @@ export {
 } from "../mailbox/protocol.ts";
 export { trustedPoolIn } from "../mailbox/trust.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
+export { postRetry } from "../requester/children/retry.ts";
 export { continuesJob } from "../requester/children/retry-link.ts";
-export { sameInputs, sameSettings } from "../requester/children/same.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";

@@ -20,8 +20,8 @@ const NEAR_END = 8;
 const lineText = (line: string | number): string =>
   typeof line === "string" ? line : t.gap(bytes(line, language.value));
 
-function outcomeOf({ end }: RunLog): string {
-  if (end === undefined) return t.unfinished;
+function outcomeOf({ end, isSuperseded }: RunLog): string {
+  if (end === undefined) return isSuperseded ? t.interrupted : t.unfinished;
   if (end.exceeded !== undefined) return jobWords.endedTrap(jobWords[`${end.exceeded}Limit`]);
   if (end.exitCode === undefined) return t.interrupted;
   return end.exitCode === 0 ? t.succeeded : jobWords.endedCode(end.exitCode);
@@ -33,7 +33,8 @@ function factsOf(run: RunLog): string {
     run.purpose !== "task" && roleWords[run.purpose],
     nameOf(run.operator) ?? shortHex(run.operator),
     outcomeOf(run),
-    run.end?.isDiscarded && t.discarded,
+    // Another run may have continued an interrupted one from its checkpoint.
+    run.end?.isDiscarded && (run.end.exitCode ?? run.end.exceeded) !== undefined && t.discarded,
     seconds !== undefined && duration(seconds, language.value),
     peakMemoryBytes !== undefined && t.peak(wholeNumber(Math.ceil(peakMemoryBytes / 2 ** 20), language.value)),
   ];

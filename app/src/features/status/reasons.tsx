@@ -21,7 +21,8 @@ export function Reasons({ of }: { readonly of: readonly WaitingReason[] }): JSX.
         <dd key={`${cause} ${machines[0]}`}>
           {machines.length === 0 ? null : <b>{namesText(machines)}: </b>}
           {cause === "busy" && users.length > 0 ? t.busyFor(users.join(", ")) : causeWords[cause]}
-          {detail === undefined ? null : <span lang="en"> ({detail})</span>}
+          {/* A budget's figures are in CON. */}
+          {detail === undefined || cause === "budget" ? null : <span lang="en"> ({detail})</span>}
         </dd>
       ))}
     </dl>

@@ -9,9 +9,7 @@ import { suspectsOf } from "../../core/suspects.ts";
 import { useGuarantee } from "../../data/job-guarantee.ts";
 import { useJobName } from "../../data/job-name.ts";
 import { matches } from "../../data/job-suspicions.ts";
-import { network } from "../../data/network.ts";
 import { now } from "../../data/now.ts";
-import { useLeased } from "../../data/status.ts";
 import { Logs } from "../../features/status/logs.tsx";
 import { Account } from "../../parts/account.tsx";
 import { GuaranteeLabel } from "../../parts/guarantee.tsx";
@@ -32,7 +30,6 @@ import { SuspectsPart } from "./suspects.tsx";
 import { TaskDialog } from "./task.tsx";
 import { TimelinePart } from "./timeline.tsx";
 import { TrustPart } from "./trust.tsx";
-import { Waiting } from "./waiting.tsx";
 
 /** Letters of a name that stand above the page. */
 const LONGEST_TITLE = 80;
@@ -59,8 +56,7 @@ function useSame<T>(list: readonly T[]): readonly T[] {
 
 export function JobBody({ job, reload }: JobProps): JSX.Element {
   const over = isOver(job, now.value);
-  const leased = useLeased(network().closed && (job.pool || job.isProvable) && !over ? job.id : undefined);
-  const states = useSame(useMemo(() => statesOf(job, now.value, leased), [job, over, leased]));
+  const states = useSame(useMemo(() => statesOf(job, now.value), [job, over]));
   const situation = situationOf(countTasks(job, states));
   const guarantee = useGuarantee(job, job.postedBlock);
   const canRecompute = guarantee !== undefined && guarantee.kind !== "pool";
@@ -97,7 +93,6 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
       <Progress job={job} states={states} situation={situation} lies={standing} suspects={suspects} open={open} />
-      {network().closed && states.includes("waiting") ? <Waiting id={job.id} /> : null}
       <SuspectsPart suspects={suspects} checks={checks} />
       {canRecompute ? <ChecksPart job={job} checks={checks} fates={fates} /> : null}
       {guarantee?.kind === "pool" ? <TrustPart id={job.id} isPrivate={guarantee.isPrivate} /> : null}

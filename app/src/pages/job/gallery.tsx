@@ -134,7 +134,7 @@ function Lines({ slots, open }: GalleryProps): JSX.Element {
               {output === undefined ? (
                 <small>{t[delay ?? "onItsWay"]}</small>
               ) : (
-                <button type="button" class="line" onClick={() => open(task)}>
+                <button type="button" class="line" data-failed={output.ending !== "well"} onClick={() => open(task)}>
                   {summaryOf(output)}
                 </button>
               )}

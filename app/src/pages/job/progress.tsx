@@ -6,7 +6,6 @@ import { numberOf, relativeTime, wholeNumber } from "../../core/format.ts";
 import { countTasks, freeOf, isFinished, type Situation, tasksOf } from "../../core/job.ts";
 import { type Suspects, withSuspectsShown } from "../../core/suspects.ts";
 import { usePayment } from "../../data/job-payment.ts";
-import { network } from "../../data/network.ts";
 import { now } from "../../data/now.ts";
 import { CellLegend, Cells } from "../../parts/cells.tsx";
 import { cellWords } from "../../text/cells.ts";
@@ -43,7 +42,7 @@ function sentence({ job, states, situation, lies }: ProgressProps): string {
 function Outlook({ job, situation }: ProgressProps): JSX.Element | null {
   const time = usePayment(job);
   const text = ((): string | undefined => {
-    if (situation === "fresh") return now.value - job.postedAt > LONG && !network().closed ? t.waitsLong : undefined;
+    if (situation === "fresh") return now.value - job.postedAt > LONG ? t.waitsLong : undefined;
     if (isFinished(situation)) {
       if (freeOf(job.budget) > 0n) return t.comesBack;
       return job.budget.refunded > 0n ? t.wentBack : undefined;

@@ -1,5 +1,5 @@
 import type { JobView } from "@conun/sdk/history";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
 import { type Findings, type Lie, rightOf, withLiesShown } from "../../core/findings.ts";
@@ -39,19 +39,19 @@ export interface TaskProps {
   readonly close: () => void;
 }
 
-/** One task above the page: what it gave, as large as there is room, and how that came about. */
-export function TaskDialog(props: TaskProps): JSX.Element {
-  const { job, states, findings, lies, suspects, task, canRead, canRecompute, hasLogs, open, close } = props;
+interface FrameProps extends Pick<TaskProps, "task" | "open" | "close"> {
+  readonly total: number;
+  readonly title: string;
+  readonly state: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** The dialog around one of a job's tasks, with the way to its neighbours. */
+export function TaskFrame({ task, total, title, state, open, close, children }: FrameProps): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
-  const batch = Math.floor(task / job.batchSize);
-  const state = states[batch] ?? "waiting";
-  const known = useOutputs(job, canRead && isReady(state) ? [[batch, state]] : []).value.get(batch);
-  const output = known && "outputs" in known ? known.outputs.find((one) => one.task === task) : undefined;
-  const isSuspect = suspects.tasks.has(task);
-  const cell = isSuspect ? "suspect" : (withLiesShown(states, lies)[batch] ?? state);
   useEffect(() => dialog.current?.showModal(), []);
   const step = (by: number): void => {
-    if (task + by >= 0 && task + by < job.tasks) open(task + by);
+    if (task + by >= 0 && task + by < total) open(task + by);
   };
   return (
     <dialog
@@ -69,20 +69,43 @@ export function TaskDialog(props: TaskProps): JSX.Element {
       }}
     >
       <header class="result-head">
-        <h2 id="result-heading">{t.resultOf(numberOf(task))}</h2>
-        <span>
-          <Cell state={cell} /> {cellWords[cell]}
-        </span>
+        <h2 id="result-heading">{title}</h2>
+        {state}
         <button type="button" class="button quiet small" disabled={task === 0} onClick={() => step(-1)}>
           {t.previous}
         </button>
-        <button type="button" class="button quiet small" disabled={task === job.tasks - 1} onClick={() => step(1)}>
+        <button type="button" class="button quiet small" disabled={task === total - 1} onClick={() => step(1)}>
           {t.next}
         </button>
         <button type="button" class="button small" onClick={() => dialog.current?.close()}>
           {t.closeIt}
         </button>
       </header>
+      {children}
+    </dialog>
+  );
+}
+
+/** One task above the page: what it gave, as large as there is room, and how that came about. */
+export function TaskDialog(props: TaskProps): JSX.Element {
+  const { job, states, findings, lies, suspects, task, canRead, canRecompute, hasLogs, open, close } = props;
+  const batch = Math.floor(task / job.batchSize);
+  const state = states[batch] ?? "waiting";
+  const known = useOutputs(job, canRead && isReady(state) ? [[batch, state]] : []).value.get(batch);
+  const output = known && "outputs" in known ? known.outputs.find((one) => one.task === task) : undefined;
+  const isSuspect = suspects.tasks.has(task);
+  const cell = isSuspect ? "suspect" : (withLiesShown(states, lies)[batch] ?? state);
+  return (
+    <TaskFrame
+      {...{ task, open, close }}
+      total={job.tasks}
+      title={t.resultOf(numberOf(task))}
+      state={
+        <span>
+          <Cell state={cell} /> {cellWords[cell]}
+        </span>
+      }
+    >
       <div class="result-body">
         <div>
           {!canRead ? null : isReady(state) ? (
@@ -105,7 +128,7 @@ export function TaskDialog(props: TaskProps): JSX.Element {
           {canRecompute && isReady(state) ? <CheckResult key={task} jobId={job.id} task={task} /> : null}
         </div>
       </div>
-    </dialog>
+    </TaskFrame>
   );
 }
 
@@ -124,7 +147,7 @@ interface GivenProps {
   readonly canRecompute: boolean;
 }
 
-function Given({ job, output, findings, delay, isSuspect, canRecompute }: GivenProps): JSX.Element {
+export function Given({ job, output, findings, delay, isSuspect, canRecompute }: GivenProps): JSX.Element {
   if (output === undefined) return delay ? <p class="note">{t[delay]}</p> : <Loading lines={8} />;
   const suffix = isSuspect ? SUSPECT_SUFFIX : "";
   const isReposted = findings.reposted.has(output.task);

@@ -6,6 +6,7 @@ import { duration, numberOf, wholeNumber } from "../../core/format.ts";
 import { tasksOf } from "../../core/job.ts";
 import {
   type Bar,
+  type BarKind,
   clockText,
   countKinds,
   type Timeline,
@@ -35,7 +36,18 @@ interface TimelineProps {
   readonly open: (task: number) => void;
 }
 
-interface RowProps extends TimelineProps {
+interface ChartProps {
+  readonly words: {
+    /** The heading of the first column. */
+    readonly worker: string;
+    readonly range: (from: string, to: string, all: string) => string;
+    readonly kind: (kind: BarKind) => string;
+    readonly nameOf: (bar: Bar) => string;
+  };
+  readonly pick: (bar: Bar) => void;
+}
+
+interface RowProps extends ChartProps {
   readonly row: WorkerRow;
   readonly seconds: number;
   readonly width: number;
@@ -43,18 +55,16 @@ interface RowProps extends TimelineProps {
   readonly grid: string;
 }
 
-function Row({ job, open, row, seconds, width, grid }: RowProps): JSX.Element {
+function Row({ words, pick, row, seconds, width, grid }: RowProps): JSX.Element {
   const placed = useMemo(() => placeBars(row, seconds, width), [row, seconds, width]);
   const paths = useMemo(() => pathsOf(placed, row.lanes), [placed]);
   const pointedAt = ({ currentTarget, clientX, clientY }: TargetedMouseEvent<HTMLElement>): Bar | undefined => {
     const { left, top } = currentTarget.getBoundingClientRect();
     return barAt(placed, clientX - left, clientY - top);
   };
-  const describe = ({ batch, kind, from, to }: Bar): string => {
-    const [first, end] = tasksOf(job, batch);
-    return `${jobWords.about(numberOf(first), numberOf(end - 1))}: ${t[kind]}, ${t.span(time(from), time(to))}`;
-  };
-  const counts = countKinds(row.bars).map(([kind, count]) => `${t[kind]} ${number(count)}`);
+  const describe = (bar: Bar): string =>
+    `${words.nameOf(bar)}: ${words.kind(bar.kind)}, ${t.span(time(bar.from), time(bar.to))}`;
+  const counts = countKinds(row.bars).map(([kind, count]) => `${words.kind(kind)} ${number(count)}`);
   const last = row.bars.reduce((most, { to }) => Math.max(most, to), 0);
   return (
     <tr>
@@ -72,7 +82,7 @@ function Row({ job, open, row, seconds, width, grid }: RowProps): JSX.Element {
           }}
           onClick={(event) => {
             const bar = pointedAt(event);
-            if (bar !== undefined) open(tasksOf(job, bar.batch)[0]);
+            if (bar !== undefined) pick(bar);
           }}
         >
           <svg height={ROW_HEIGHT} aria-hidden="true">
@@ -90,10 +100,10 @@ function Row({ job, open, row, seconds, width, grid }: RowProps): JSX.Element {
   );
 }
 
-function Chart({
+export function Chart({
   timeline: { rows, seconds },
   ...props
-}: TimelineProps & { readonly timeline: Timeline }): JSX.Element {
+}: ChartProps & { readonly timeline: Timeline }): JSX.Element {
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis).value;
   const from = useSignal(0);
@@ -103,7 +113,7 @@ function Chart({
   const ticks = ticksOf(seconds, Math.max(1, width / LABEL_WIDTH)).map((at) => ({ at, x: xOf(at, seconds, width) }));
   const grid = ticks.map(({ x }) => `M${x + 0.5} 0v${ROW_HEIGHT}`).join("");
   return (
-    <>
+    <div class="job-timeline">
       <ul class="legend">
         {kinds.map(([kind, count]) => (
           <li key={kind}>
@@ -111,14 +121,14 @@ function Chart({
               <path data-part="bar" data-kind={kind} d="M0 2h20v8H0z" />
               <path data-part="symbol" data-kind={kind} d={`M20 6${SYMBOLS[kind]}`} />
             </svg>{" "}
-            {t[kind]} <b>{number(count)}</b>
+            {props.words.kind(kind)} <b>{number(count)}</b>
           </li>
         ))}
       </ul>
       <table>
         <thead>
           <tr>
-            <th scope="col">{jobWords.computer}</th>
+            <th scope="col">{props.words.worker}</th>
             <th scope="col">
               {t.axis}
               <div class="job-axis" ref={axis} aria-hidden="true">
@@ -141,9 +151,9 @@ function Chart({
       </table>
       <Pager
         {...{ label: t.pages, start, from, perPage: PER_PAGE, count: rows.length }}
-        range={t.range(number(start + 1), number(start + shown.length), number(rows.length))}
+        range={props.words.range(number(start + 1), number(start + shown.length), number(rows.length))}
       />
-    </>
+    </div>
   );
 }
 
@@ -156,11 +166,14 @@ export function TimelinePart({ job, open }: TimelineProps): JSX.Element | null {
   );
   const clock = isRunning ? now.value : 0;
   const timeline = useMemo(() => timelineOf(job, clock), [job, clock]);
+  const nameOf = ({ batch }: Bar): string => {
+    const [first, end] = tasksOf(job, batch);
+    return jobWords.about(numberOf(first), numberOf(end - 1));
+  };
+  const words = { worker: jobWords.computer, range: t.range, kind: (kind: BarKind) => t[kind], nameOf };
   return timeline.rows.length === 0 ? null : (
     <Section title={t.title} note={t.note}>
-      <div class="job-timeline">
-        <Chart job={job} open={open} timeline={timeline} />
-      </div>
+      <Chart timeline={timeline} words={words} pick={({ batch }) => open(tasksOf(job, batch)[0])} />
     </Section>
   );
 }

@@ -1,12 +1,14 @@
-import type { NetworkStatus, QueuedJob } from "@conun/sdk/internal/status";
+import type { JobReport, NetworkStatus, QueuedJob } from "@conun/sdk/internal/status";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { href } from "../../browser/place.ts";
 import { shortHex, wholeNumber } from "../../core/format.ts";
+import { useReport } from "../../data/lab-jobs.ts";
 import { useRecentJobs } from "../../data/status.ts";
 import { Logs } from "../../features/status/logs.tsx";
-import { namesText, Reasons } from "../../features/status/reasons.tsx";
+import { TaskProgress } from "../../features/status/progress.tsx";
+import { Reasons } from "../../features/status/reasons.tsx";
 import { Answer } from "../../parts/answer.tsx";
 import { Section } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
@@ -20,19 +22,20 @@ const logsOf = signal<string | undefined>(undefined);
 const number = (n: number): string => wholeNumber(n, language.value);
 const userText = (user: string): string => (/^0x[\da-f]{40}$/i.test(user) ? shortHex(user) : user);
 
-function progressText({ tasks: { total, done, running, waiting }, machines }: QueuedJob): string {
-  const stopped = total - done - running - waiting;
-  const parts = [
-    t.done(number(done), number(total)),
-    running > 0 && t.running(number(running), namesText(machines)),
-    waiting > 0 && t.waiting(number(waiting)),
-    stopped > 0 && t.stopped(number(stopped)),
-  ];
-  return parts.filter(Boolean).join(" · ");
+/** The queue's own counts stand in until the outcomes of a job's tasks are read. */
+function withoutOutcomes({
+  total,
+  done,
+  running,
+  waiting,
+}: QueuedJob["tasks"]): Pick<JobReport, "total" | "tally" | "runs"> {
+  const unrun = total - done - running - waiting;
+  return { total, tally: { succeeded: 0, failed: 0, finished: done, running, waiting, unrun }, runs: [] };
 }
 
 function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: string }): JSX.Element {
-  const { jobId, name, role, pool, postedAt, tasks, waitingFor, children } = job;
+  const { jobId, name, role, pool, postedAt, tasks, machines, waitingFor, children } = job;
+  const report = useReport(jobId).known.value.data;
   const showsLogs = logsOf.value === jobId;
   const toggle = (): void => {
     logsOf.value = showsLogs ? undefined : jobId;
@@ -48,13 +51,9 @@ function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: strin
           </small>
         </div>
         <div class="queued-progress">
-          {progressText(job)}
-          <span class="status-bar" aria-hidden="true">
-            <i data-part="done" style={{ width: `${(100 * tasks.done) / tasks.total}%` }} />
-            <i data-part="running" style={{ width: `${(100 * tasks.running) / tasks.total}%` }} />
-          </span>
+          <TaskProgress of={report ?? withoutOutcomes(tasks)} machines={machines} />
         </div>
-        {pool === 0 || role === "check" || role === "backup" ? null : (
+        {pool === 0 || report?.isStream || role === "check" || role === "backup" ? null : (
           <button type="button" class="button quiet small" aria-expanded={showsLogs} onClick={toggle}>
             {logWords.logs}
           </button>
@@ -109,7 +108,7 @@ export function Finished({ queue }: Pick<NetworkStatus, "queue">): JSX.Element |
   useEffect(recent.reload, [queued.join()]);
   if (recent.known.value.data?.length === 0) return null;
   return (
-    <Section title={t.finished} note={<small>{t.finishedNote}</small>}>
+    <Section title={t.finished}>
       <Answer of={recent}>{(jobs) => <JobList jobs={jobs} namesUsers />}</Answer>
       <a href={href("/jobs")}>{t.allJobs}</a>
     </Section>

@@ -1,0 +1,88 @@
+import type { JobId } from "@conun/sdk";
+import { type JobReport, JobReports, type ReportedRun } from "@conun/sdk/internal/status";
+import { getUsage } from "@conun/sdk/members";
+import { useState } from "preact/hooks";
+import { isUnderWay } from "../core/lab-job.ts";
+import { RunLogs } from "../core/logs.ts";
+import { chainClient } from "./client.ts";
+import { jobHandle } from "./job-handle.ts";
+import { releaseRetry } from "./lab-key.ts";
+import { network } from "./network.ts";
+import { type Query, useQuery } from "./query.ts";
+
+const EVERY_MS = { moving: 3_000, still: 9_000 } as const;
+const LAST_LINES = 8;
+
+const readers = new WeakMap<object, JobReports>();
+
+async function reports(): Promise<JobReports> {
+  const client = await chainClient();
+  const reader = readers.get(client) ?? new JobReports(client, network().storage);
+  readers.set(client, reader);
+  return reader;
+}
+
+export const readReport = async (id: string, signal: AbortSignal): Promise<JobReport | undefined> =>
+  (await reports()).read(id as JobId, signal);
+
+/** A job with the outcomes of its tasks; null if the network does not know it. */
+export function useReport(id: string | undefined): Query<JobReport | null> {
+  const [pace, setPace] = useState<keyof typeof EVERY_MS>("moving");
+  const read = async (signal: AbortSignal): Promise<JobReport | null> => {
+    const report = await readReport(id as string, signal);
+    setPace(report === undefined || report.isStream || isUnderWay(report.tally) ? "moving" : "still");
+    if (report !== undefined) void releaseRetry(report);
+    return report ?? null;
+  };
+  return useQuery(id && `report ${id}`, read, { every: EVERY_MS[pace] });
+}
+
+/** The runs of a job's tasks, with their times. */
+export function useTimedRuns(report: JobReport): readonly ReportedRun[] | undefined {
+  const id = report.jobs[0].jobId;
+  const read = async (signal: AbortSignal): Promise<readonly ReportedRun[]> =>
+    (await reports()).timed((await readReport(id, signal)) ?? report, signal);
+  const every = EVERY_MS[isUnderWay(report.tally) ? "moving" : "still"];
+  return useQuery(`runs ${id}`, read, { every }).known.value.data;
+}
+
+/** The ids of the newest jobs whose name or user contains a text. */
+export function useNewest(count: number, text: string): Query<readonly string[]> {
+  const has = (words = ""): boolean => words.toLowerCase().includes(text.toLowerCase());
+  const read = async (signal: AbortSignal): Promise<readonly string[]> =>
+    (await reports()).newest(count, ({ name, user }) => has(name) || has(user), signal);
+  return useQuery(`newest ${count} ${text}`, read, { every: EVERY_MS.moving });
+}
+
+export interface Viewer {
+  readonly name: string | undefined;
+  readonly isAdministrator: boolean;
+}
+
+/** Whose invitation this browser uses. */
+export function useViewer(): Viewer | undefined {
+  const validators = network().rpc.map((url) => url.replace(/\/rpc$/, ""));
+  const read = async (signal: AbortSignal): Promise<Viewer> => {
+    const { caller, users } = await getUsage(validators, { signal });
+    return { name: caller, isAdministrator: users.some((user) => user.name === caller && user.isAdministrator) };
+  };
+  return useQuery("viewer", read).known.value.data;
+}
+
+/** The last lines that a failed container task wrote to standard error. Its result has them too, where no log is kept. */
+export function useLogEnd({ jobId, taskInJob: task, operator, endedAt }: ReportedRun): Query<string> {
+  return useQuery(`log end ${jobId} ${task} ${endedAt}`, async (signal) => {
+    const job = await jobHandle(jobId);
+    if ((await job.traits({ signal })).isDeterministic) return "";
+    const logs = new RunLogs();
+    for await (const entry of job.logs({ task, signal })) {
+      if (entry.jobId === jobId && entry.operator.toLowerCase() === operator.toLowerCase()) logs.add(entry);
+    }
+    const [run] = logs.runs;
+    const batch = BigInt(Math.floor(task / job.spec.batchSize));
+    const results = run === undefined ? await job.resultsOf(batch, { stream: true, signal }) : [];
+    const kept = new TextDecoder().decode(results?.find(({ index }) => index === task)?.log);
+    const lines = run?.lines.filter((line) => typeof line === "string") ?? kept.trimEnd().split("\n");
+    return lines.slice(-LAST_LINES).join("\n");
+  });
+}

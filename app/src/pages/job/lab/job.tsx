@@ -1,0 +1,109 @@
+import type { JobReport } from "@conun/sdk/internal/status";
+import type { JSX } from "preact";
+import { go, href, place } from "../../../browser/place.ts";
+import { isJobId } from "../../../core/job.ts";
+import { isUnderWay, standingOf } from "../../../core/lab-job.ts";
+import type { PageParameters } from "../../../core/match.ts";
+import { jobsIn } from "../../../core/status.ts";
+import { useReport } from "../../../data/lab-jobs.ts";
+import { useStatus } from "../../../data/status.ts";
+import { JobTable } from "../../../features/status/job-table.tsx";
+import { Logs } from "../../../features/status/logs.tsx";
+import { Reasons } from "../../../features/status/reasons.tsx";
+import { Answer, Empty } from "../../../parts/answer.tsx";
+import { Page, Section } from "../../../parts/page.tsx";
+import { When } from "../../../parts/time.tsx";
+import { jobWords } from "../../../text/job.ts";
+import { labJobWords as t } from "../../../text/lab-job.ts";
+import { logWords } from "../../../text/logs.ts";
+import { roleWords } from "../../../text/status.ts";
+import { Actions } from "./actions.tsx";
+import { Failures } from "./failures.tsx";
+import { LabResults } from "./results.tsx";
+import { Summary } from "./summary.tsx";
+import { TaskView } from "./task.tsx";
+import { LabTimeline } from "./timeline.tsx";
+import "../job.css";
+
+/** The newest checks and retries that are listed. A stream may have thousands. */
+const MOST_RELATED = 10;
+
+function Lead({ report }: { readonly report: JobReport }): JSX.Element {
+  const { user, postedAt, isPrivate, parent, role, jobs } = report;
+  return (
+    <>
+      <bdi>{user}</bdi> · <When time={postedAt} /> · <code>{jobs[0].jobId.slice(0, 10)}</code> ·{" "}
+      {isPrivate ? t.private : t.readable}
+      {parent === undefined || role === undefined ? null : (
+        <>
+          {" · "}
+          <a href={href(`/job/${parent}`)}>{t.partOf(roleWords[role], parent.slice(0, 10))}</a>
+        </>
+      )}
+    </>
+  );
+}
+
+function Body({ report, reload }: { readonly report: JobReport; readonly reload: () => void }): JSX.Element {
+  const { jobs, name, role, total, isStream, isPrivate, children } = report;
+  const [{ jobId: id }] = jobs;
+  const status = useStatus().known.value.data;
+  const queued = status && jobsIn(status).find(({ jobId }) => jobId === id);
+  // Until the queue is known, a stream may get further tasks.
+  const standing = standingOf(report, status === undefined || queued !== undefined);
+  const { path, query } = place.value;
+  const task = /^\d+$/.test(query.get("task") ?? "") ? Number(query.get("task")) : total;
+  const open = (chosen: number): void => go(path, { task: String(chosen) }, true);
+  const related = children.slice(-MOST_RELATED).map(({ state }) => state.jobId);
+  return (
+    <Page
+      title={name ?? (role ? roleWords[role] : jobWords.unnamed(id.slice(0, 10)))}
+      lead={<Lead report={report} />}
+      actions={<Actions report={report} standing={standing} reload={reload} />}
+    >
+      <Summary report={report} standing={standing} machines={queued?.machines} />
+      {isUnderWay(report.tally) ? <Reasons of={queued?.waitingFor ?? []} /> : null}
+      <Failures report={report} open={open} />
+      {related.length === 0 ? null : (
+        <Section title={t.related}>
+          <JobTable ids={related} />
+        </Section>
+      )}
+      <LabTimeline report={report} open={open} />
+      {isStream ? null : (
+        <Section title={logWords.logs}>
+          <Logs id={id} />
+        </Section>
+      )}
+      {isStream || isPrivate ? null : <LabResults id={id} open={open} />}
+      {task < total ? <TaskView report={report} task={task} open={open} close={() => go(path, {}, true)} /> : null}
+    </Page>
+  );
+}
+
+/** A job or a task stream on a closed network. */
+export default function LabJob({ of: { id = "" } }: { readonly of: PageParameters }): JSX.Element {
+  const isId = isJobId(id);
+  const query = useReport(isId ? id.toLowerCase() : undefined);
+  const { data } = query.known.value;
+  if (data) return <Answer of={query}>{() => <Body report={data} reload={query.reload} />}</Answer>;
+  if (isId && data === undefined) {
+    return (
+      <Page title={jobWords.unnamed(id.slice(0, 10))}>
+        <Answer of={query} lines={8}>
+          {() => null}
+        </Answer>
+      </Page>
+    );
+  }
+  return (
+    <Page title={isId ? jobWords.missingLong : jobWords.noJob}>
+      <Empty>
+        <p>{isId ? jobWords.missingHint : jobWords.noJobHint}</p>
+        <a class="button" href={href("/jobs")}>
+          {jobWords.allJobs}
+        </a>
+      </Empty>
+    </Page>
+  );
+}
