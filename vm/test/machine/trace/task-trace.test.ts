@@ -110,7 +110,7 @@ describe("trace of a task", function () {
     const trace = new TaskTrace(writing, task);
     const stop = new AbortController();
     const reason = new Error("enough");
-    setTimeout(() => stop.abort(reason), 30);
+    setTimeout(() => stop.abort(reason));
     const [first, second] = await Promise.allSettled([
       trace.end({ signal: stop.signal }),
       trace.statesAt([123_456], { signal: new AbortController().signal }),
