@@ -58,10 +58,14 @@ class Groups(Workflows):
     def test_a_group_whose_functions_read_no_file_stays_one_task(self):
         self.group(
             "params: n=lambda wildcards, input, resources: [input[0].upper(), resources.tmpdir, resources.mem_mb]",
-            'shell: "echo {params.n} {resources.mem_mb} {resources.disk_mb} > {output}"',
+            ECHO,
         )
-        self.assertEqual(self.result(1), "COPY /tmp 2048 2048 2048")
+        self.assertEqual(self.result(1), "COPY /tmp 2048")
         self.assertEqual(len(self.posted), 1)
+
+    def test_a_command_gets_the_default_sizes_of_a_local_run(self):
+        self.group('shell: "echo {resources.mem_mb} {resources.disk_mb} > {output}"')
+        self.assertEqual(self.result(1), "1000 1000")
 
     def test_a_pipe_is_read_when_it_is_complete(self):
         self.group(COUNT, ECHO, copy='pipe("copy")')
