@@ -59,6 +59,8 @@ class Sent(Files):
         )
         self.assertEqual(found, ["./a.txt", "./b", "c.txt", "./set/x", "./tables/1.csv"])
         self.assertNotIn(elsewhere.name, self.sent_paths)
+        self.assertIn("also gets a.txt, b c.txt, set/x, tables/1.csv, which its rule names", self.warned())
+        self.assertNotIn("also wrote", self.warned())
 
     def test_a_large_folder_is_not_sent_and_the_user_hears_of_it(self):
         self.write("set/x", "large")

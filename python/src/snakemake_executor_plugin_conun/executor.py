@@ -53,8 +53,8 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         self._machines: list[Machine] = []
         # The flags of pinned lists that could not be installed.
         self._failed_images: set[str] = set()
-        # By rule, because the names of such files differ between its jobs.
-        self._warned_of_undeclared: set[str] = set()
+        # Rules, each with the subjects that it has been warned of.
+        self._warned: set[tuple[str, str]] = set()
         # The Snakefile's functions need not be thread-safe.
         self._evaluating = threading.Lock()
         # A status check only looks at this process's threads.
@@ -98,12 +98,18 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             later = [one for one in pending if one not in jobs]
             declared = declared_by(jobs, internal - {path for one in later for path in one.input})
             task = write_task(job, jobs, declared, self._settings, self._machines, folder)
+        if task.sent.named:
+            self._warn_once(job, "named", f"also gets {listed(task.sent.named)}, which its rule names.")
         if task.sent.too_large:
-            self._warn(
-                f"Rule {job.name} names {listed(task.sent.too_large)}, which has too much to be sent unasked. "
-                "If the job reads more of it than its inputs, add that to the rule's `input:`."
-            )
+            advice = "If it reads more of that than its inputs, add it to the rule's `input:`."
+            self._warn_once(job, "large", f"names {listed(task.sent.too_large)}, which has too much to send. {advice}")
         return task, later
+
+    def _warn_once(self, job: Any, subject: str, text: str) -> None:
+        """For each rule, although the files in the text differ between its jobs."""
+        if (job.name, subject) not in self._warned:
+            self._warned.add((job.name, subject))
+            self.logger.warning(f"Job {job.jobid} ({job.name}) {text}")
 
     def _run(self, info: Any, task: Task, later: list[Any], internal: set[Any]) -> None:
         is_checked = random.SystemRandom().random() < self._settings.check
@@ -123,15 +129,10 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             info.external_jobid = job_id
             self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is CONUN job {job_id}.")
 
-        def warn_of_undeclared(text: str) -> None:
-            if info.job.name not in self._warned_of_undeclared:
-                self._warned_of_undeclared.add(info.job.name)
-                self.logger.warning(f"Job {info.job.jobid} ({info.job.name}) {text}")
-
         try:
             self._run_in_first_image(info.job, task, receiving, on_posted)
             take_outputs(result, task.declared)
-            take_undeclared(result, task.expected, warn_of_undeclared)
+            take_undeclared(result, task.expected, functools.partial(self._warn_once, info.job, "written"))
         except RequestFailed as error:
             if error.code != "TASKS_FAILED":
                 raise
@@ -192,7 +193,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self._mark_incomplete(unconfirmed)
             if not was_cancelled:
                 raise WorkflowError(
-                    f"The chain has not confirmed the results of {', '.join(job.name for job in unconfirmed)}. "
+                    f"The network has not confirmed the results of {', '.join(job.name for job in unconfirmed)}. "
                     "They and all that was computed from them are marked as incomplete: use --rerun-incomplete."
                 )
 

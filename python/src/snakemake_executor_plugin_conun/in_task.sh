@@ -4,26 +4,24 @@ shopt -s globstar dotglob nullglob
 # Spot checks compare standard output, and tools print times there.
 exec >&2
 export TMPDIR=/tmp
-mkdir -p /out/outputs /out/logs
+mkdir -p /out/outputs /out/logs /out/times
 
 make_parent() { mkdir -p -- "$(dirname -- "$1")"; }
 
 # Inputs are copied, because tar, find, gzip and others treat links differently from files.
 copy_input() {
   make_parent "$2"
-  cp -RTf --preserve=timestamps -- "$1" "$2"
+  cp -RTf -- "$1" "$2"
   chmod -R u+w -- "$2"
 }
 
 # set_time PATH SECONDS: tools compare the times of files, such as an index's, and archives record them.
 declare -A sent_times=()
 set_time() {
+  local copy=/out/times/${#sent_times[@]}
+  : >"$copy"
   # A rule's own image may lack the command.
-  hash touch 2>/dev/null || return 0
-  mkdir -p /out/times
-  touch -h -d "@$2" -- "$1"
-  touch -d "@$2" /out/times/${#sent_times[@]}
-  sent_times[$1]=/out/times/${#sent_times[@]}
+  if hash touch 2>/dev/null && touch -h -d "@$2" -- "$1" "$copy" 2>/dev/null; then sent_times[$1]=$copy; fi
 }
 
 link_input() {
@@ -31,10 +29,16 @@ link_input() {
   ln -sfT -- "$1" "$2"
 }
 
-# Files in sent folders keep the time that this script has.
+# File times advance in ticks, so it waits for the next one.
+mark_start() {
+  echo >/out/times/copied
+  until [[ /out/times/start -nt /out/times/copied ]]; do echo >/out/times/start; done
+}
+
 is_written() {
-  local sent=${sent_times[$1]-${sent_times[$PWD/$1]-$0}}
-  [[ -f $1 && ! -L $1 ]] && [[ $1 -nt $sent || ($sent != "$0" && $1 -ot $sent) ]]
+  local sent=${sent_times[$1]-${sent_times[$PWD/$1]-}}
+  [[ -f $1 && ! -L $1 ]] || return 1
+  if [ -n "$sent" ]; then [[ $1 -nt $sent || $1 -ot $sent ]]; else [[ ! $1 -ot /out/times/start ]]; fi
 }
 
 append_to_path() { [ ! -d "$1" ] || PATH="$PATH:$1"; }

@@ -16,6 +16,8 @@ MAX_NAMED = 10
 
 class SentFiles(NamedTuple):
     paths: list[str]
+    # Those of them that the rules only name.
+    named: list[str]
     # Folders and patterns that a rule names, but that hold too much to be sent unasked.
     too_large: list[str]
 
@@ -66,6 +68,7 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
     found = filter(is_new, [*indexes, *named_files, *modules])
     return SentFiles(
         paths=[*dict.fromkeys(declared), *{os.path.abspath(path): path for path in found}.values()],
+        named=named_files,
         too_large=[path for path, files in named.items() if files is None],
     )
 

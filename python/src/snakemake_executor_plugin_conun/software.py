@@ -15,6 +15,7 @@ from snakemake_interface_common.exceptions import WorkflowError
 from snakemake_interface_executor_plugins.settings import DeploymentMethod
 
 from .imports import requirements_for
+from .mentions import WORD
 from .pins import pinned_list, python_version_in
 
 PYTHON_VERSION = f"{sys.version_info.major}.{sys.version_info.minor}"
@@ -67,7 +68,8 @@ def environment_of(job: Any, default: str | None) -> Any:
 
 def programs_named_in(code: str) -> list[str]:
     """Their conda packages."""
-    return [name for name, words in USUAL_PROGRAMS.items() if re.search(rf"(?<![\w./-])({words})(?![\w./-])", code)]
+    words = set(WORD.findall(code))
+    return [name for name, command in USUAL_PROGRAMS.items() if any(re.fullmatch(command, word) for word in words)]
 
 
 def interpreter_of(job: Any, packages: list[str]) -> str:

@@ -83,6 +83,7 @@ def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expect
         ["mkdir", "-p", task_path(os.getcwd())],
         ["cd", task_path(os.getcwd())],
         *input_commands(sent.paths),
+        ["mark_start"],
         ["append_to_path", SIDE],
         *work,
         *(["resolve_links", task_path(path)] for path in declared.outputs.values()),
