@@ -236,6 +236,9 @@ describeWithEngines("a member's gateway", () => {
       url,
     }));
     const [{ rpc, members }] = descriptionOf(folder, [...others, own], false).networks as [(typeof told.networks)[0]];
+    const isLab = (access) => descriptionOf(folder, [own], false, [], access).networks[0].lab === true;
+    const kinds = [{ isClosed: true }, { hasPool: true }, { isClosed: true, hasPool: true }];
+    expect(kinds.map(isLab)).to.deep.equal([false, false, true]);
     expect([rpc, members[0]?.name]).to.deep.equal([[`${url}/rpc`, "https://c.example/rpc"], "a [2Jb"]);
   });
 

@@ -26,6 +26,8 @@ export interface Network {
   readonly members?: readonly NetworkMember[];
   /** Set by the validators of a [closed network](../operate/closed-network.md). The app then opens on its machines, queue and usage. */
   readonly closed?: boolean;
+  /** Set if a closed network has a pool of its own. The app then has none of the market's pages. */
+  readonly lab?: boolean;
   /** The HTTPS URLs of public coordinators. The "Earn" page offers them to visitors without tokens. */
   readonly coordinators?: readonly string[];
   /** The upgrades that a private network's validators have voted for, as the timelock recorded them. `deployment` stays as the network was created, and clients apply these to it. */

@@ -16,13 +16,18 @@ import { account } from "../wallet/account.ts";
 import { MissingNetwork } from "./missing-network.tsx";
 
 const LINKS = ["jobs", "workers", "activity", "economy", "earn"] as const;
-const CLOSED_LINKS = ["status", "jobs"] as const;
 
-type LinkName = (typeof LINKS | typeof CLOSED_LINKS)[number] | "pay";
+type LinkName = (typeof LINKS)[number] | "pay" | "status";
 
 function isClosed(): boolean | undefined {
   const known = networks.value;
   return known.state === "ready" ? known.chosen.closed : known.state === "missing" && known.isClosed;
+}
+
+/** Without an invitation, a closed network's kind is unknown, and none of its pages can be opened. */
+function isLab(): boolean | undefined {
+  const known = networks.value;
+  return known.state === "ready" ? known.chosen.lab : isClosed();
 }
 
 const linkTo = (name: LinkName): JSX.Element => (
@@ -82,12 +87,13 @@ function Header(): JSX.Element {
         {t.menu}
       </button>
       <nav id="pages" class={open.value ? "open" : ""} aria-label={t.menu}>
-        {(isClosed() ? CLOSED_LINKS : LINKS).map(linkTo)}
+        {isClosed() ? linkTo("status") : null}
+        {isLab() ? linkTo("jobs") : LINKS.map(linkTo)}
         {known.state === "ready" && showsMembers(known.chosen) ? <Link path="/members" label={t.members} /> : null}
         <span class="grow" />
-        {isClosed() ? null : linkTo("pay")}
-        {isClosed() ? null : <Link path="/me" label={<Me />} />}
-        {isClosed() ? null : <Link path="/new" label={t.post} kind="button small" />}
+        {isLab() ? null : linkTo("pay")}
+        {isLab() ? null : <Link path="/me" label={<Me />} />}
+        {isLab() ? null : <Link path="/new" label={t.post} kind="button small" />}
       </nav>
     </header>
   );
@@ -99,8 +105,8 @@ function Footer(): JSX.Element {
   return (
     <footer class="bottom">
       {age < OLD ? null : <span>{t.asOf(relativeTime(time, now.value, language.value))}</span>}
-      {isClosed() ? null : <a href={href("/about")}>{t.about}</a>}
-      {isClosed() ? null : <a href={href("/disputes")}>{t.disputes}</a>}
+      {isLab() ? null : <a href={href("/about")}>{t.about}</a>}
+      {isLab() ? null : <a href={href("/disputes")}>{t.disputes}</a>}
       {known.state === "ready" ? (
         <label>
           {t.network}{" "}

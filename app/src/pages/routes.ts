@@ -30,19 +30,21 @@ export const routes: readonly Route[] = [
   ["/economy/vote/:id", () => import("./economy/vote.tsx")],
 ];
 
-/** A closed network opens on its machines and its queue, and has none of the market's pages. */
-const closedRoutes: readonly Route[] = [
-  ["/", () => import("./status/status.tsx"), "status"],
+/** A closed network opens on its machines and its queue. */
+const status: Route = ["/", () => import("./status/status.tsx"), "status"];
+const closedRoutes = [status, ...routes];
+const labRoutes: readonly Route[] = [
+  status,
   ["/jobs", () => import("./jobs/lab.tsx")],
   ["/job/:id", () => import("./job/lab/job.tsx")],
 ];
-const closedWithMembers = [...closedRoutes, ...routes.filter(([path]) => path === "/members")];
+const labWithMembers = [...labRoutes, ...routes.filter(([path]) => path === "/members")];
 
 /** A lab with one server has no validators to compare. */
-export const showsMembers = ({ closed, members }: Network): boolean =>
-  members !== undefined && (!closed || members.length > 1);
+export const showsMembers = ({ lab, members }: Network): boolean =>
+  members !== undefined && (!lab || members.length > 1);
 
 export function routesOf(network: Network): readonly Route[] {
-  if (!network.closed) return routes;
-  return showsMembers(network) ? closedWithMembers : closedRoutes;
+  if (!network.lab) return network.closed ? closedRoutes : routes;
+  return showsMembers(network) ? labWithMembers : labRoutes;
 }

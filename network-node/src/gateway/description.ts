@@ -10,7 +10,7 @@ export function descriptionOf(
   seats: readonly Seat[],
   hasIndex: boolean,
   upgrades: readonly Upgrade[] = [],
-  isClosed = false,
+  { isClosed = false, hasPool = false }: { readonly isClosed?: boolean; readonly hasPool?: boolean } = {},
 ) {
   const { name, deployment } = genesis;
   const own = urlOf(settings);
@@ -20,6 +20,7 @@ export function descriptionOf(
     ...servicesOf(members.toSorted((a, b) => Number(b.url === own) - Number(a.url === own))),
     ...(hasIndex ? { subgraph: `${own}/index` } : {}),
     ...(isClosed ? { closed: true } : {}),
+    ...(isClosed && hasPool ? { lab: true } : {}),
     ...(settings.coordinators && { coordinators: settings.coordinators }),
     // Apart from `deployment`: releases that know no upgrades would take another market for another network.
     ...(upgrades.length === 0 ? {} : { upgrades: upgrades.map(encodeUpgrade) }),

@@ -81,7 +81,10 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const storageQuota = access && quota && new StorageQuota(access, quota);
   const decisions = access && new Decisions(access, folder, signer.connect);
   const described = () =>
-    descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, access?.isClosed);
+    descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, {
+      isClosed: access?.isClosed,
+      hasPool: access?.ledger.state.pool !== undefined,
+    });
   const validatorApps = (): string[] => roster.seats.map(({ url }) => url);
   const knownApps = (): string[] => [...validatorApps(), ...(settings.coordinators ?? [])];
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
