@@ -10,6 +10,7 @@ from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows
 
 from snakemake_executor_plugin_conun import mentions
+from snakemake_executor_plugin_conun.session import RequestFailed
 from snakemake_executor_plugin_conun.undeclared import Expected, take_undeclared
 
 
@@ -80,6 +81,25 @@ class Sent(Files):
         # Only paths in the task begin with its root.
         command = """shell: "(cat {params.a} - {params.b}; echo; echo '{params}' | grep -o out/root) > {output}" """
         self.assertEqual(self.rule(params, command), ["foundfound", "out/root", "out/root"])
+
+    def test_code_gets_the_files_of_the_config_entries_that_it_names(self):
+        for name in ["limits.json", "other.json"]:
+            self.write(name, "")
+        self.write("scripts/main.py", 'snakemake.config["limits"]')
+        start = 'config.update(limits={"file": "limits.json"}, other="other.json")\nrule one:\n    output: "out"\n    '
+        for code in ['script: "scripts/main.py"', 'run: config["limits"]']:
+            self.write("Snakefile", start + code)
+            self.sent_paths.clear()
+            self.failures = [RequestFailed("TASKS_FAILED", "")]
+            with self.assertRaises(WorkflowError):
+                self.snakemake()
+            self.assertEqual([Path(path).name for path in self.sent_paths if path.endswith(".json")], ["limits.json"])
+
+    def test_a_file_that_is_also_sent_with_its_folder_does_not_count_as_written(self):
+        self.write("scripts/tool.sh", "")
+        os.utime("scripts/tool.sh", (1e9, 1e9))
+        self.rule('input: "scripts/tool.sh"', 'shell: "touch {output}"')
+        self.assertNotIn("also wrote", self.warned())
 
     def test_a_failed_job_names_the_unsent_files_beside_its_inputs(self):
         for name in ["g.fa", "g.fa.fai", "g.fa.mmi", "other.mmi"]:

@@ -59,6 +59,13 @@ def own_paths(job: Any, words: Iterable[str]) -> list[str]:
     return sorted(path for path in plain if not os.path.isabs(path) or is_below(path, folders))
 
 
+def paths_in_config(job: Any, code: str) -> dict[str, list[str]]:
+    """For each entry of `config` whose key the code names, the texts in it that can be paths."""
+    words = set(re.findall(r"[\w.-]+", code))
+    entries = job.rule.run_func.__globals__["config"].items()
+    return {f"config[{key!r}]": own_paths(job, texts_in(value)) for key, value in entries if key in words}
+
+
 def few_small_files(paths: Iterable[str]) -> list[str] | None:
     """None if they are too many or too large."""
     files = list(itertools.islice(filter(os.path.isfile, paths), MAX_FILES + 1))

@@ -57,6 +57,7 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
 
     mentions = filter(is_new, {path for step in steps for path in step.mentions})
     named = {path: files_named_by(path, written, is_new) for path in sorted(mentions)}
+    named |= {key: few_small_files(filter(is_new, paths)) for step in steps for key, paths in step.configured.items()}
     if runs_snakemake(jobs, steps):
         named["."] = few_small_files(filter(is_new, glob.iglob("**", recursive=True)))
     code = " ".join(step.text for step in steps)

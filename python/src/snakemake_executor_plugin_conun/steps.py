@@ -21,7 +21,7 @@ from snakemake_interface_common.exceptions import WorkflowError
 
 from .evaluation import resources_in_task
 from .imports import modules_in_code, modules_in_script, modules_in_value
-from .mentions import literals_in, only_appended_in, own_paths, texts_in, words_in
+from .mentions import literals_in, only_appended_in, own_paths, paths_in_config, texts_in, words_in
 from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path, with_task_paths, workflow_folders
 from .pickling import pickled_call, texts_of
 from .software import PYTHON, interpreter_of
@@ -45,7 +45,9 @@ class Step:
     # Conda packages that the command needs.
     packages: list[str] = field(default_factory=list)
     mounts: list[str] = field(default_factory=list)
-    # Those of them that it only appends to.
+    # Those of the entries of `config` that it may read.
+    configured: dict[str, list[str]] = field(default_factory=dict)
+    # The mentions that it only appends to.
     appended: set[str] = field(default_factory=set)
     # The Python modules that it imports.
     modules: set[str] = field(default_factory=set)
@@ -147,7 +149,7 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
         **variables,
         "input_": variables["input"],
         "rulename": rule.name,
-        "config": rule.run_func.__globals__["config"],
+        "config": relocated(rule.run_func.__globals__["config"], [], workflow_folders(job)),
         "path": LocalSourceFile(task_path(str(path))),
         "source": source,
         "is_local": True,
@@ -168,7 +170,9 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     if language == "python":
         step.modules = modules_in_script(source, path.parent) | modules_in_value([list(job.params), known["config"]])
     # A wrapper knows nothing of this workflow's files.
-    step.mentions = [] if job.is_wrapper else own_paths(job, literals_in(source))
+    if not job.is_wrapper:
+        step.mentions = own_paths(job, literals_in(source))
+        step.configured = paths_in_config(job, source) if "config" in source else {}
     return step
 
 
@@ -178,6 +182,7 @@ def run_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     # Bytecode runs only on the version that compiled it.
     command = [interpreter_of(job, [PYTHON]), HELPER, "run", file, *shell_of(job)]
     step = Step(command, call, packages=[PYTHON], text=" ".join(texts), mentions=own_paths(job, words_in(texts)))
+    step.configured = paths_in_config(job, step.text) if "config" in job.rule.run_func.__code__.co_names else {}
     step.modules = {*modules, *modules_in_code(job.rule.run_func.__code__)}
     return step
 

@@ -69,12 +69,14 @@ def link_target(path: str, sent: set[str]) -> str | None:
 
 def input_commands(paths: list[str]) -> Iterator[list[str]]:
     sent = {os.path.abspath(path) for path in paths}
+    targets = {path: link_target(path, sent) for path in paths}
     for number, path in enumerate(paths):
-        target = link_target(path, sent)
+        target = targets[path]
         yield ["link_input", target, task_path(path)] if target else ["copy_input", f"/in/{number}", task_path(path)]
-        if os.path.isfile(path):
-            time = os.stat(path, follow_symlinks=target is None).st_mtime
-            yield ["set_time", os.path.normpath(task_path(path)), str(int(time))]
+    # Last, because a file is copied again with a folder that it is in.
+    for path in filter(os.path.isfile, paths):
+        time = os.stat(path, follow_symlinks=targets[path] is None).st_mtime
+        yield ["set_time", os.path.normpath(task_path(path)), str(int(time))]
 
 
 def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expected: Expected | None) -> str:
