@@ -82,7 +82,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const decisions = access && new Decisions(access, folder, signer.connect);
   const described = () =>
     descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, {
-      isClosed: access?.isClosed,
+      isClosed: access?.isClosed === true,
       hasPool: access?.ledger.state.pool !== undefined,
     });
   const validatorApps = (): string[] => roster.seats.map(({ url }) => url);
