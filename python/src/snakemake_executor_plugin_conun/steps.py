@@ -20,7 +20,7 @@ from snakemake.utils import format as format_command
 from snakemake_interface_common.exceptions import WorkflowError
 
 from .evaluation import resources_in_task
-from .imports import modules_in_code, modules_in_script, modules_in_value
+from .imports import IN_LIBRARY, modules_in_code, modules_in_script, modules_in_value
 from .mentions import literals_in, only_appended_in, own_paths, paths_in_config, texts_in, words_in
 from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path, with_task_paths, workflow_folders
 from .pickling import pickled_call, texts_of
@@ -65,7 +65,7 @@ def library() -> bytes:
     interfaces = [one.name for one in pkgutil.iter_modules() if one.name.startswith("snakemake_interface_")]
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive:
-        for name in ["cloudpickle", "snakemake", "tenacity", *interfaces]:
+        for name in [*IN_LIBRARY, *interfaces]:
             folder = Path(importlib.import_module(name).__path__[0])
             for file in sorted(folder.rglob("*.py")):
                 entry = zipfile.ZipInfo(str(file.relative_to(folder.parent)))
