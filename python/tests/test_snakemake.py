@@ -3,6 +3,7 @@
 import contextlib
 import os
 import tempfile
+import threading
 import unittest
 from collections import defaultdict
 from pathlib import Path
@@ -141,9 +142,12 @@ class Plugin(unittest.TestCase):
             "--conun-private": 'shell: "true"\nenvvars: "PATH"',
         }
         Path("a.Rmd").touch()
+        earlier = set(threading.enumerate())
         first = 'rule first:\n  output: "a"\n  shell: "true"\n'
         for message, ending in cases.items():
             Path("Snakefile").write_text(f'rule last:\n  input: "a"\n  output: "b"\n  {ending}\n{first}')
             with self.subTest(message), self.assertRaisesRegex(WorkflowError, message), api.SnakemakeApi() as snakemake:
                 dag = snakemake.workflow(types.ResourceSettings(nodes=1)).dag()
                 dag.execute_workflow("conun", executor_settings=ExecutorSettings())
+        # It would print an error when Python exits.
+        self.assertNotIn("_wait_thread", str(set(threading.enumerate()) - earlier))

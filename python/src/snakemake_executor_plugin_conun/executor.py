@@ -31,23 +31,27 @@ from .variables import withheld_variables
 
 
 class Executor(RemoteExecutor):  # type: ignore[misc]
-    def __post_init__(self) -> None:
-        self._settings: ExecutorSettings = self.executor_settings or ExecutorSettings()
-        require_usable_settings(self.workflow, self._settings)
-        jobs = [job for job in self.dag.needrun_jobs() if not job.is_local]
+    def __init__(self, workflow: Any, logger: Any) -> None:
+        """Refusals come first: the base class starts a thread, which nothing would end after an error."""
+        self._settings: ExecutorSettings = workflow.executor_settings or ExecutorSettings()
+        require_usable_settings(workflow, self._settings)
+        jobs = [job for job in workflow.dag.needrun_jobs() if not job.is_local]
         for job in jobs:
             require_runnable(job)
         for rule in {job.rule for job in jobs if job.is_run}:
             pickled_call(rule, {})
-        if jobs and (names := withheld_variables(self.workflow, self._settings.private)):
+        if jobs and (names := withheld_variables(workflow, self._settings.private)):
             advice = "Set a search path with `shell.prefix`, and send a secret with --conun-private."
-            self.logger.warning(f"Jobs do not get the Snakefile's value of {', '.join(names)}. {advice}")
+            logger.warning(f"Jobs do not get the Snakefile's value of {', '.join(names)}. {advice}")
         # Jobs of one rule get the same warnings.
-        self._warn = functools.cache(self.logger.warning)
+        self._warn = functools.cache(logger.warning)
         try:
             self._session = Session(warn=self._warn, on_failure=self._end_run)
         except ConunError as error:
             raise WorkflowError(str(error)) from error
+        super().__init__(workflow, logger)
+
+    def __post_init__(self) -> None:
         self._threads = ThreadPoolExecutor(self.workflow.resource_settings.nodes)
         self._is_cancelled = False
         self._machines: list[Machine] = []
