@@ -75,6 +75,12 @@ class Sent(Files):
         found = self.sent('input: "tools/inner/main.py"')
         self.assertEqual(found, ["./tools/__init__.py", "./tools/inner/__init__.py", "./tools/inner/main.py"])
 
+    def test_a_script_gets_the_files_of_its_type_beside_it(self):
+        self.write("tools/main.sh", "find tools -type f | sort > out/result")
+        for name in ["tools/__init__.py", "tools/shared.sh"]:
+            self.write(name, "")
+        self.assertEqual(self.rule('script: "tools/main.sh"'), ["tools/main.sh", "tools/shared.sh"])
+
     def test_source_path_works_in_params_also_within_a_text(self):
         self.write("note.txt", "found")
         params = """params: a=workflow.source_path("note.txt"), b="< " + workflow.source_path("note.txt")"""

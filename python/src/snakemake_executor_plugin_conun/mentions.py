@@ -87,10 +87,9 @@ def files_named_by(path: str, written: list[str], is_new: Callable[[str], bool])
 
 
 def modules_beside(script: str) -> list[str]:
-    """What a Python or R file may import: its package, or else the files of its type in its folder."""
+    """What a file of code may include: its Python package, or else the files of its type in its folder."""
     path = Path(script)
-    if path.suffix not in (".py", ".R"):
-        return []
     packages = list(itertools.takewhile(lambda folder: (folder / "__init__.py").is_file(), path.parents))
-    modules = packages[-1].rglob("*.py") if packages else path.parent.glob(f"[!.]*{path.suffix}")
-    return few_small_files(map(str, modules)) or []
+    is_in_package = packages and path.suffix == ".py"
+    modules = packages[-1].rglob("*.py") if is_in_package else path.parent.glob(f"[!.]*{path.suffix}")
+    return sorted(few_small_files(map(str, modules)) or [])

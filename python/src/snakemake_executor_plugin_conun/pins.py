@@ -23,13 +23,16 @@ def file_beside_environment(job: Any, ending: str) -> Any:
     return file_beside(infer_source_file(job.conda_env_spec.file), ending, job.rule.workflow.sourcecache)
 
 
+@functools.cache
+def text_of(file: Any, cache: Any) -> str:
+    with cache.open(file) as text:
+        return str(text.read())
+
+
 def pinned_list(job: Any) -> str | None:
     """The text of its pin file."""
     file = next(filter(None, (file_beside_environment(job, f".{name}.pin.txt") for name in PLATFORMS)), None)
-    if file is None:
-        return None
-    with job.rule.workflow.sourcecache.open(file) as text:
-        return str(text.read())
+    return text_of(file, job.rule.workflow.sourcecache) if file else None
 
 
 def python_version_in(pinned: str) -> tuple[int, int] | None:

@@ -40,8 +40,8 @@ class Step:
     command: list[str]
     # The content of the file that the command runs.
     code: bytes
-    # Local files that the code may include.
-    sources: list[str] = field(default_factory=list)
+    # The local file of a script or wrapper, which may include the files beside it.
+    script: str | None = None
     # Conda packages that the command needs.
     packages: list[str] = field(default_factory=list)
     mounts: list[str] = field(default_factory=list)
@@ -159,12 +159,11 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     writer = kind(**arguments_for(kind, known))
     code = io.BytesIO()
     writer.write_script(writer.get_preamble(), code)
-    siblings = sorted(str(one) for one in path.parent.glob(f"[!.]*{path.suffix}"))
     packages = ["python"] if language == "python" else []
     if language == "python":
         interpreter = [interpreter_of(job, packages)]
     copy = f".snakemake/scripts/{os.path.basename(file)}.{path.name}"
-    step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), siblings, packages, text=source)
+    step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), str(path), packages, text=source)
     # Snakemake runs it there.
     step.setup = [["copy_input", file, copy]]
     if language == "python":
