@@ -16,7 +16,7 @@ from snakemake.settings import types
 from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows
 
-from snakemake_executor_plugin_conun import ExecutorSettings
+from snakemake_executor_plugin_conun import Executor, ExecutorSettings
 from snakemake_executor_plugin_conun.paths import sent_inputs
 from snakemake_executor_plugin_conun.resources import model_flags, resource_flags
 from snakemake_executor_plugin_conun.results import Declared, named, take_logs, take_outputs
@@ -84,6 +84,53 @@ class Unconfirmed(Workflows):
         self.jobs.clear()
         self.snakemake(force_incomplete=True)
         self.assertEqual(list(self.jobs), ["doubtful", "last"])
+
+
+class Idle(Workflows):
+    def test_a_run_without_jobs_leaves_no_status_checks_running(self):
+        self.write("Snakefile", 'rule all:\n    input: "Snakefile"')
+        with mock.patch.object(Executor, "_wait_for_jobs") as checks:
+            self.snakemake(forceall=False)
+        checks.assert_not_called()
+
+
+class GroupIds(Workflows):
+    def test_input_functions_get_the_id_of_a_local_run(self):
+        rules = """
+            rule all:
+                input: "a.copy", "b.copy", "alone", "piped"
+            rule index:
+                output: "index.{id}"
+                group: "g"
+                shell: "echo {wildcards.id} > {output}"
+            rule copy:
+                input: lambda wildcards, groupid: f"index.{groupid}"
+                output: "{name}.copy"
+                group: "g"
+                shell: "cp {input} {output}"
+            rule alone:
+                input: unpack(lambda wildcards, groupid: {"index": f"index.{groupid}"})
+                output: "alone"
+                shell: "cp {input.index} {output}"
+            rule source:
+                input: ancient(lambda wildcards, groupid: f"index.{groupid}")
+                output: pipe("stream")
+                shell: "cat {input} > {output}"
+            rule sink:
+                input: "stream"
+                output: "piped"
+                shell: "cat {input} > {output}"
+            """
+        self.write("Snakefile", rules)
+        self.snakemake()
+        files = {path.name: path.read_text() for path in Path().glob("[a-z]*")}
+        self.assertEqual(files, dict.fromkeys(["index.local", "a.copy", "b.copy", "alone", "piped"], "local\n"))
+        self.assertEqual(len(self.posted), 5)
+        self.snakemake(forceall=False)
+        self.assertEqual(self.posted, [])
+        os.remove("a.copy")
+        self.snakemake(forceall=False)
+        self.assertEqual(len(self.posted), 1)
 
 
 class Plugin(unittest.TestCase):

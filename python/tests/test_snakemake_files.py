@@ -6,10 +6,13 @@ from pathlib import Path
 from unittest import mock
 
 from snakemake.logging import logger
+from snakemake.settings.types import ExecutionSettings
 from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows
 
 from snakemake_executor_plugin_conun import mentions
+from snakemake_executor_plugin_conun.links import restore_links
+from snakemake_executor_plugin_conun.results import Declared
 from snakemake_executor_plugin_conun.session import RequestFailed
 from snakemake_executor_plugin_conun.undeclared import Expected, take_undeclared
 
@@ -114,8 +117,68 @@ class Sent(Files):
             self.rule('input: "g.fa"', 'shell: "false"')
         self.assertIn("were not sent: g.fa.mmi. If", str(error.call_args_list))
 
+    def test_a_warning_names_the_files_that_a_job_may_look_for_under_a_computed_name(self):
+        for name in ["settings/a.cfg", "settings/a.txt", "b.cfg"]:
+            self.write(name, "")
+        self.write("main.sh", 'n=a; test -f "settings/$n.cfg" || touch out/result')
+        self.write("main.py", 'if os.path.exists(f"{folder}/{sample}.cfg"): pass')
+        cases = {
+            'script: "main.sh"': True,
+            'script: "main.py"': True,
+            'shell: "[ -e settings/$n.cfg ]"': True,
+            'run: Path(rule + ".cfg").exists()': True,
+            # These fail if the file is missing.
+            'shell: "cat settings/$n.cfg"': False,
+            'run: open(rule + ".cfg")': False,
+        }
+        for code, is_optional in cases.items():
+            self.warnings.reset_mock()
+            self.failures = [RequestFailed("TASKS_FAILED", "")]
+            with self.assertRaises(WorkflowError):
+                self.rule('input: "b.cfg"', code)
+            self.assertEqual("does not get settings/a.cfg. If" in self.warned(), is_optional, code)
+
 
 class Returned(Files):
+    def test_a_link_to_a_lasting_input_stays_a_link(self):
+        self.write("set/x", "data")
+        self.write("other/x", "data")
+        rules = """
+            rule links:
+                input: "set", "other", "brief"
+                output: "out/file", "out/absolute", directory("out/folder"), directory("out/changed"), "out/brief"
+                shell:
+                    "ln -s $PWD/set/x out/absolute; cd out; ln -s ../set/x file; ln -s ../set folder; "
+                    "ln -s ../other changed; touch changed/new; ln -s ../brief brief"
+            rule brief:
+                output: temp(touch("brief"))
+            """
+        self.write("Snakefile", rules)
+        self.snakemake()
+        links = {path.name: os.readlink(path) for path in Path("out").iterdir() if path.is_symlink()}
+        self.assertEqual(links, {"file": "../set/x", "absolute": os.path.abspath("set/x"), "folder": "../set"})
+        self.assertTrue(Path("out/changed/new").is_file() and Path("out/brief").is_file())
+        self.snakemake()
+        self.assertEqual(Path("set/x").read_text(), "data")
+
+    def test_a_worker_cannot_choose_another_target_for_a_link(self):
+        for name in ["input", "private", "output"]:
+            self.write(name, "same")
+        self.write("different", "other")
+        for text in ["private", "different", "output", "input/../private", "missing", "in\0put", "", "input"]:
+            self.write("result/0.link", text)
+            restore_links(Path("result"), Declared({"0": "output"}, {}), ["input", "different", "output", "missing"])
+            self.assertEqual(Path("output").is_symlink(), text == "input", text)
+            self.assertEqual(Path("output").read_text(), "same")
+
+    def test_a_script_is_kept_only_on_request(self):
+        self.write("main.sh", "touch out/result")
+        self.rule('script: "main.sh"')
+        self.assertEqual(os.listdir(".snakemake/scripts"), [])
+        self.snakemake(execution=ExecutionSettings(cleanup_scripts=False))
+        [kept] = Path(".snakemake/scripts").glob("*.main.sh")
+        self.assertRegex(kept.read_text(), "(?s)snakemake_output.*touch out/result")
+
     def test_files_beside_the_outputs_and_named_ones_come_back(self):
         self.write("count", "1")
         command = (

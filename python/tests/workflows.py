@@ -80,12 +80,13 @@ class Workflows(unittest.TestCase):
         Path(name).parent.mkdir(parents=True, exist_ok=True)
         Path(name).write_text(textwrap.dedent(text))
 
-    def snakemake(self, cores=4, **dag_settings):
+    def snakemake(self, cores=4, execution=None, **dag_settings):
         self.posted.clear()
         resources = types.ResourceSettings(nodes=2, cores=cores, default_resources=Resources.default("full"))
         with api.SnakemakeApi(types.OutputSettings(quiet={types.Quietness.ALL})) as snakemake:
             snakemake.workflow(resources).dag(types.DAGSettings(**dag_settings or {"forceall": True})).execute_workflow(
                 "conun",
+                execution_settings=execution,
                 executor_settings=ExecutorSettings(),
                 remote_execution_settings=types.RemoteExecutionSettings(seconds_between_status_checks=1),
                 scheduling_settings=types.SchedulingSettings(scheduler="greedy"),

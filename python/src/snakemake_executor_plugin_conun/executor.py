@@ -17,7 +17,10 @@ from snakemake_interface_executor_plugins.executors.remote import RemoteExecutor
 from conun.errors import ConunError
 
 from .evaluation import evaluate_next_task
+from .group_ids import plan_as_local_run, rules_with_group_id
+from .links import restore_links
 from .machines import Machine, limit_threads
+from .optional_files import unsent_candidates
 from .pickling import pickled_call
 from .refusals import require_runnable, require_usable_settings
 from .resources import with_resource_names
@@ -35,6 +38,9 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         """Refusals come first: the base class starts a thread, which nothing would end after an error."""
         self._settings: ExecutorSettings = workflow.executor_settings or ExecutorSettings()
         require_usable_settings(workflow, self._settings)
+        if rules := rules_with_group_id(workflow):
+            logger.warning(f"Rule {rules[0].name} uses `groupid`, so `group:` has no effect, as in a local run.")
+            workflow.async_run(plan_as_local_run(workflow, rules))
         jobs = [job for job in workflow.dag.needrun_jobs() if not job.is_local]
         for job in jobs:
             require_runnable(job)
@@ -49,6 +55,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self._session = Session(warn=self._warn, on_failure=self._end_run)
         except ConunError as error:
             raise WorkflowError(str(error)) from error
+        self._needs_checks = threading.Event()
         super().__init__(workflow, logger)
 
     def __post_init__(self) -> None:
@@ -59,10 +66,17 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         self._failed_images: set[str] = set()
         # Rules, each with the subjects that it has been warned of.
         self._warned: set[tuple[str, str]] = set()
+        # The rules whose optional files have been looked for.
+        self._searched: set[Any] = set()
         # The Snakefile's functions need not be thread-safe.
         self._evaluating = threading.Lock()
         # A status check only looks at this process's threads.
         self.next_seconds_between_status_checks = 0.2
+
+    def _wait_thread(self) -> None:
+        """A run without jobs is never shut down, and a status check would fail while Python exits."""
+        self._needs_checks.wait()
+        super()._wait_thread()
 
     def _end_run(self, reason: str) -> None:
         # A scheduler that is already shutting down would not show the reason.
@@ -73,6 +87,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         """`run_job` prints the job, once its values are up to date."""
 
     def run_job(self, job: Any) -> None:
+        self._needs_checks.set()
         info = SubmittedJobInfo(job)
         internal = internal_files(job)
         for member in members_of(job):
@@ -107,7 +122,18 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         if task.sent.too_large:
             advice = "If it reads more of that than its inputs, add it to the rule's `input:`."
             self._warn_once(job, "large", f"names {listed(task.sent.too_large)}, which has too much to send. {advice}")
+        self._warn_of_optional_files(job, task)
         return task, later
+
+    def _warn_of_optional_files(self, job: Any, task: Task) -> None:
+        """The search is slow, so only a rule's first job gets it."""
+        rules = {one.rule for one in task.jobs}
+        if rules <= self._searched:
+            return
+        self._searched |= rules
+        if files := unsent_candidates(task.jobs, task.steps, task.sent.paths):
+            advice = "If it looks for one of them, add that to the rule's `input:` or to --conun-files."
+            self._warn_once(job, "optional", f"computes file names, and does not get {listed(files)}. {advice}")
 
     def _warn_once(self, job: Any, subject: str, text: str) -> None:
         """For each rule, although the files in the text differ between its jobs."""
@@ -136,6 +162,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         try:
             self._run_in_first_image(info.job, task, receiving, on_posted)
             take_outputs(result, task.declared)
+            restore_links(result, task.declared, task.lasting)
             take_undeclared(result, task.expected, functools.partial(self._warn_once, info.job, "written"))
         except RequestFailed as error:
             if error.code != "TASKS_FAILED":
@@ -192,6 +219,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         was_cancelled = self._is_cancelled
         self._session.await_confirmations()
         self.cancel_jobs([])
+        self._needs_checks.set()
         super().shutdown()
         if unconfirmed := self._session.unconfirmed():
             self._mark_incomplete(unconfirmed)

@@ -43,6 +43,14 @@ is_written() {
 
 append_to_path() { [ ! -d "$1" ] || PATH="$PATH:$1"; }
 
+# note_link OUTPUT FILE: for links.py.
+note_link() {
+  [ -L "$1" ] || return 0
+  local target
+  target=$(readlink -- "$1")
+  printf %s "${target#/out/root}" >"$2"
+}
+
 # A result cannot contain links.
 resolve_links() {
   for path in "$1" "$1"/**; do

@@ -65,7 +65,9 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
     named_files = [file for files in named.values() for file in files or []]
     # One file of each folder and type stands for all of them.
     code_files = {(os.path.dirname(path), os.path.splitext(path)[1]): path for path in [*declared, *named_files]}
-    modules = [module for path in code_files.values() if path.endswith((".py", ".R")) for module in modules_beside(path)]
+    modules = [
+        module for path in code_files.values() if path.endswith((".py", ".R")) for module in modules_beside(path)
+    ]
     found = filter(is_new, [*indexes, *named_files, *modules])
     return SentFiles(
         paths=[*dict.fromkeys(declared), *{os.path.abspath(path): path for path in found}.values()],

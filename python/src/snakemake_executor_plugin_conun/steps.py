@@ -7,6 +7,7 @@ import io
 import os
 import pkgutil
 import shlex
+import tempfile
 import zipfile
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -14,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from snakemake import script, wrapper
+from snakemake.logging import logger
 from snakemake.shell import shell
 from snakemake.sourcecache import LocalSourceFile, SourceFile
 from snakemake.utils import format as format_command
@@ -27,6 +29,7 @@ from .pickling import pickled_call, texts_of
 from .software import PYTHON, interpreter_of
 
 HELPER = f"{TASK}/in_task.py"
+SCRIPTS = ".snakemake/scripts"
 LANGUAGES = {
     "python": (script.PythonScript, ["python"]),
     "r": (script.RScript, ["Rscript", "--vanilla"]),
@@ -131,6 +134,15 @@ def in_shell(job: Any, command: list[str]) -> list[str]:
     return [program, "-c", " ".join([prefix, shlex.join(command), suffix]).strip()]
 
 
+def keep_script(job: Any, name: str, code: bytes) -> None:
+    """As in a local run, the folder has the script with its preamble only with --skip-script-cleanup."""
+    os.makedirs(SCRIPTS, exist_ok=True)
+    if not job.rule.workflow.execution_settings.cleanup_scripts:
+        with tempfile.NamedTemporaryFile(suffix=f".{name}", dir=SCRIPTS, delete=False) as file:
+            file.write(code)
+        logger.warning(f"The script of job {job.jobid} ({job.name}) is kept as {file.name}.")
+
+
 def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     rule = job.rule
     cache = rule.workflow.sourcecache
@@ -162,10 +174,11 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     packages = ["python"] if language == "python" else []
     if language == "python":
         interpreter = [interpreter_of(job, packages)]
-    copy = f".snakemake/scripts/{os.path.basename(file)}.{path.name}"
+    copy = f"{SCRIPTS}/{os.path.basename(file)}.{path.name}"
     step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), str(path), packages, text=source)
     # Snakemake runs it there.
     step.setup = [["copy_input", file, copy]]
+    keep_script(job, path.name, step.code)
     if language == "python":
         step.modules = modules_in_script(source, path.parent) | modules_in_value([list(job.params), known["config"]])
     # A wrapper knows nothing of this workflow's files.

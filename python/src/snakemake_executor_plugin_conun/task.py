@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
+from .links import ENDING, lasting_files
 from .machines import Machine
 from .mentions import is_below
 from .paths import TASK, files_in, task_path
@@ -32,8 +33,11 @@ class Task(NamedTuple):
     # The flags for the image, in the order in which they are tried.
     images: list[str]
     jobs: list[Any]
+    steps: list[Step]
     sent: SentFiles
     declared: Declared
+    # What an output may be a link to.
+    lasting: list[str]
     expected: Expected | None
     folder: Path
 
@@ -88,6 +92,7 @@ def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expect
         ["mark_start"],
         ["append_to_path", SIDE],
         *work,
+        *(["note_link", task_path(path), f"/out/{name}{ENDING}"] for name, path in declared.outputs.items()),
         *(["resolve_links", task_path(path)] for path in declared.outputs.values()),
         *(["return_output", task_path(path), f"/out/{name}"] for name, path in reversed(declared.outputs.items())),
         *commands_for(expected),
@@ -150,4 +155,4 @@ def write_task(
         *["--no-placeholders", "--", "bash", f"{TASK}/run.sh"],
     ]
     images = software_flags(jobs[0], settings.env, needs_of(jobs, steps), folder.parent)
-    return Task(arguments, images, jobs, sent, declared, expected, folder)
+    return Task(arguments, images, jobs, steps, sent, declared, lasting_files(jobs), expected, folder)
