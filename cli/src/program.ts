@@ -30,6 +30,9 @@ const POSTED_PROGRAM = `${PROGRAM}; also an http(s) URL; required unless --image
 const FOLDER =
   "input folder (one task per file, including subfolders; results mirror its layout), or a .csv, .jsonl or .json file";
 
+const numberOrName = (text: string): number | string =>
+  /^\d+$/.test(text) ? whole(0, Number.MAX_SAFE_INTEGER)(text) : text;
+
 /**
  * Builds the command line. Every action ends when the signal aborts.
  *
@@ -181,7 +184,7 @@ export function createProgram(
     .command("logs")
     .description("show the standard error of a container job's tasks, and the time and peak memory of each")
     .argument("<job>", JOB)
-    .argument("[task]", "task number, from 0 (default: all)", whole(0, Number.MAX_SAFE_INTEGER))
+    .argument("[task]", "task number, from 0, or the name of its sample or input file (default: all)", numberOrName)
     .option("-f, --follow", "show new lines until the job ends")
     .action(act(async () => (await import("./commands/job/logs/logs.ts")).logsCommand));
   job

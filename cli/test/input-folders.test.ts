@@ -130,6 +130,21 @@ describe("what a job's inputs include and skip", () => {
     expect((await opened({ folder: path("in/all") })).contents).to.deep.equal(["4"]);
   });
 
+  it("skips the logs and failed outputs in a results folder, and nowhere else", async () => {
+    const side = { ".stderr/0.txt": "log", ".failed/b": "b", ".failed-2/b": "b", ".renamed.txt": "names" };
+    for (const [folder, result] of Object.entries({ numbered: "0.out", named: "a", own: "a" })) {
+      const files = Object.entries({ ...side, [result]: "result" });
+      await write(Object.fromEntries(files.map(([name, text]) => [`${folder}/${name}`, text])));
+    }
+    await index("named");
+    for (const folder of ["numbered", "named"]) {
+      const { contents, notes } = await opened({ folder: path(folder) });
+      expect(contents).to.deep.equal(["result"]);
+      expect(notes).to.match(/skipped the logs and failed outputs of an earlier job: .*\.stderr/);
+    }
+    expect((await opened({ folder: path("own") })).contents).to.have.length(5);
+  });
+
   it("warns of a secret in a file of inputs", async () => {
     await write({ "accounts.csv": `name,token\nkim,${TOKEN}\n`, ".env": "A=1\n" });
     expect((await opened({ csv: path("accounts.csv") })).notes).to.contain("accounts.csv (access token)");

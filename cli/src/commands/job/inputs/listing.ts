@@ -7,9 +7,11 @@ import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node"
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
 import { RECORD_FOLDER } from "../record/folder-record.ts";
-import { hasOwnIndex } from "../results/index-file.ts";
+import { isFailedFolder } from "../results/failed-output.ts";
+import { hasOwnIndex, listsSamples } from "../results/index-file.ts";
 import { isMark } from "../results/not-final.ts";
-import { INDEX } from "../results/results.ts";
+import { RENAMED_LOG } from "../results/renamed-files.ts";
+import { INDEX, LOGS } from "../results/results.ts";
 import { placeOf, unreadable } from "./place.ts";
 import { listed } from "./reading.ts";
 
@@ -20,6 +22,9 @@ const OF_DRIVE = /^(\$RECYCLE\.BIN|System Volume Information|\.fseventsd|\.Tempo
 /** The default names of result folders. */
 const DEFAULT_OUT = /^conun-(here-)?[0-9a-f]{8}$/;
 const NUMBERED_RESULT = /^\d+\.out$/;
+
+/** What a results folder has beside its results. */
+const isSideFile = (name: string): boolean => name === LOGS || name === RENAMED_LOG || isFailedFolder(name);
 
 /** The order of people: `file2` before `file10`; the same on every machine. */
 const natural = new Intl.Collator("en", { numeric: true });
@@ -39,6 +44,7 @@ const NOTES = {
   ...WARNINGS,
   output: "skipped this command's own output",
   index: "skipped the index of an earlier job",
+  side: "skipped the logs and failed outputs of an earlier job",
   junk: "skipped system, lock and backup files",
 } as const;
 
@@ -147,12 +153,20 @@ class Walk {
     const all = await readdir(path, { withFileTypes: true }).catch((cause: unknown) => {
       throw unreadable("folder", shown, cause);
     });
+    const hasIndex = async (isOfKind: typeof hasOwnIndex): Promise<boolean> =>
+      all.some(({ name }) => name === INDEX) && (await isOfKind(path));
+    const isOfResults =
+      all.some(({ name }) => name === RECORD_FOLDER || NUMBERED_RESULT.test(name)) || (await hasIndex(hasOwnIndex));
+    const hasSampleList = await hasIndex(listsSamples);
     const entries: Dirent[] = [];
     for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
       const { name } = entry;
       if (name === RECORD_FOLDER) continue;
       if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
         this.#note("junk", `${below}${name}`);
+      else if (isOfResults && isSideFile(name)) this.#note("side", `${below}${name}`);
+      // Unlike the other index, this one does not make its folder one that is skipped.
+      else if (hasSampleList && name === INDEX) this.#note("index", `${below}${name}`);
       else entries.push(entry);
     }
     const misencoded = await misencodedName(path, entries);

@@ -6,16 +6,17 @@ import { type Output, toJson } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { privateReader } from "../private-reader.ts";
 import { readRecord } from "../record/record.ts";
-import { inputIndex, taskInJob } from "../record/task-numbers.ts";
+import { inputIndex, inputNamed, numberWarning, taskInJob } from "../record/task-numbers.ts";
 import { isInStream } from "../track/task-stream.ts";
+import { RunNotes } from "./run-notes.ts";
 import { printStreamLogs } from "./stream-logs.ts";
-import { endText, labelOf } from "./text.ts";
+import { labelOf } from "./text.ts";
 
 /** `conun job logs JOB [TASK]`: what the tasks of a container job write to standard error, and how each ended. */
 export async function logsCommand(
   context: Context,
   id: string,
-  task: number | undefined,
+  which: number | string | undefined,
   { follow = false }: { readonly follow?: boolean },
 ): Promise<void> {
   const { out } = context;
@@ -26,6 +27,9 @@ export async function logsCommand(
   await using unlocked = await privateReader(context, conun, found);
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
   const record = await readRecord(job.id);
+  const task = typeof which === "string" ? inputNamed(record, which) : which;
+  const warning = typeof which === "number" ? numberWarning(record, which) : undefined;
+  if (warning !== undefined) out.note(warning);
   const asked = task === undefined ? undefined : taskInJob(record, task);
   const write = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
   let isEmpty = true;
@@ -72,27 +76,14 @@ function jsonPrinter(out: Output): Printer {
   return (entry, streamJob) => writeLine(out, toJson({ ...entry, streamJob }));
 }
 
-/** A dead machine reports no end, so the start of the task's next run names it. */
-function moveNoter(out: Output, names: Names): (entry: LogEntry, label: string) => void {
-  const unended = new Map<string, LogEntry & { readonly label: string }>();
-  return (entry, label) => {
-    const key = `${entry.jobId} ${entry.task}`;
-    const last = unended.get(key);
-    if (last !== undefined && last.run > entry.run) return;
-    if (last !== undefined && last.run < entry.run) out.note(`task ${last.label} ran on ${names.label(last.operator)}`);
-    if (entry.kind === "end") unended.delete(key);
-    else unended.set(key, { ...entry, label });
-  };
-}
-
 /** Only the tasks' own text goes to standard output. */
 function textPrinter(out: Output, task: number | undefined, names: Names): Printer {
   const partials = new Map<string, string>();
-  const noteMove = moveNoter(out, names);
+  const runs = new RunNotes(names);
   return async (entry, streamJob) => {
     const label = streamJob === undefined ? labelOf(entry) : `${shortId(streamJob)} ${labelOf(entry)}`;
-    noteMove(entry, label);
-    if (entry.kind === "end") return out.note(`task ${label} ${endText(entry, names)}`);
+    for (const note of runs.notesOf(entry, label)) out.note(note);
+    if (entry.kind === "end") return;
     if (entry.kind === "gap") return out.note(`task ${label}: ${entry.bytes.toLocaleString("en")} bytes are left out`);
     const wasShown = partials.get(label) === entry.text;
     if (entry.isPartial) partials.set(label, entry.text);

@@ -9,7 +9,8 @@ export type LogEnd = Extract<LogEntry, { kind: "end" }>;
 export const labelOf = ({ task, run, purpose }: LogEntry): string =>
   `${task}${run > 1 ? `.${run}` : ""}${purpose === "task" ? "" : ` ${purpose}`}`;
 
-const wasInterrupted = ({ exitCode, exceeded }: LogEnd): boolean => exitCode === undefined && exceeded === undefined;
+export const wasInterrupted = ({ exitCode, exceeded }: LogEnd): boolean =>
+  exitCode === undefined && exceeded === undefined;
 
 function outcomeText(end: LogEnd): string {
   const { exitCode, exceeded } = end;

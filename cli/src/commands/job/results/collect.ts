@@ -39,7 +39,7 @@ import { openRecorder } from "./open-recorder.ts";
 import { NAMED_TASKS } from "./origins.ts";
 import type { RecorderOptions } from "./recorder.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { sampleText, writeSamples } from "./samples.ts";
+import { type SampleList, sampleText, writeSamples } from "./samples.ts";
 import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
@@ -112,17 +112,17 @@ export async function writeResults(
   const { latest, own, elsewhere, warning } = coverageOf(out, job.id, posted, recorder);
   if (warning !== undefined && !isEarlier) context.out.note(`warning: ${warning}`);
   const { samples } = await readRecord(latest);
-  let samplesFile: string | undefined;
+  let sampleList: SampleList = {};
   const told = new Set<string | undefined>();
   const writeLists = async ({ out: screen, verbose }: Context, folder: ResultFolder): Promise<void> => {
     if (isEarlier) return;
     const { names, tasks } = folder;
     const notes = [names && (await writeIndex(out, names, folder, await source.state({ signal }), trust))];
-    samplesFile = await writeSamples(out, samples, folder);
     const mayJoin = verbose && names === undefined && tasks > 1;
     if (elsewhere === 0)
       notes.push((await writeTable(latest, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
-    for (const note of notes) {
+    sampleList = await writeSamples(out, samples, folder);
+    for (const note of [...notes, sampleList.warning]) {
       if (note !== undefined && !told.has(note)) screen.note(note);
       told.add(note);
     }
@@ -197,7 +197,7 @@ export async function writeResults(
     guarantee,
     ...(isTrusted && { verdicts: summary.verdicts }),
     out,
-    samplesFile,
+    samplesFile: sampleList.path,
     tasks,
     written,
     reused,
@@ -228,7 +228,7 @@ export async function writeResults(
   ];
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
-    ["by sample", samplesFile],
+    ["by sample", sampleList.text],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
     ...logged.map(({ message }): Row => ["warning", message]),

@@ -12,6 +12,8 @@ import { inspect, removeUnedited } from "./own-files.ts";
 /** Hidden, so that it never becomes an input. */
 const FAILED = ".failed";
 
+export const isFailedFolder = (name: string): boolean => name.replace(/-\d+$/, "") === FAILED;
+
 /**
  * Saves an output in `.failed`, or in `.failed-2` and so on if the user's files are in the way.
  *

@@ -6,7 +6,7 @@ import { LISTED } from "../inputs/reading.ts";
 import { renamingWarning } from "./layout.ts";
 
 /** Hidden, so that it never becomes an input. */
-const LOG = ".renamed.txt";
+export const RENAMED_LOG = ".renamed.txt";
 
 /** Logs the original name of each renamed file of a results folder. */
 export class RenamedFiles {
@@ -15,7 +15,7 @@ export class RenamedFiles {
   readonly #folders = new Set<string>();
 
   constructor(results: string) {
-    this.#log = join(results, LOG);
+    this.#log = join(results, RENAMED_LOG);
   }
 
   async add(folder: string, changes: readonly string[]): Promise<void> {

@@ -60,7 +60,7 @@ const CONTAINER_FAILED =
   "`conun job logs JOB TASK` shows a task's log. `conun job retry JOB --failed` reposts the failed tasks, with other limits if you give some. If you fix the script, command or environment, repeat `job map` with the same --out.";
 
 /** Folder with the standard error of failed container tasks. It is hidden, so that it never becomes an input. */
-const LOGS = ".stderr";
+export const LOGS = ".stderr";
 
 /** Name of the table that stands beside outputs named after their inputs. */
 export const INDEX = "index.csv";

@@ -54,9 +54,9 @@ export async function writeUnposted(
   // The index lists costs, so only a folder with earlier results has one.
   const indexNote = state && inputs.files && (await writeIndex(out, inputs.files, folder, undefined));
   const tableNote = options.join && (await writeTable(id, folder));
-  for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
   const { samples } = await readRecord(id);
-  const samplesFile = await writeSamples(out, samples, folder);
+  const { path: samplesFile, text: bySample, warning } = await writeSamples(out, samples, folder);
+  for (const note of [indexNote, tableNote, warning]) if (note) context.out.note(note);
 
   const failed = folder.failures().map((one) => ({ ...one, origin: sampleText(samples, one.index) }));
   const written = folder.outcomes.count;
@@ -71,7 +71,7 @@ export async function writeUnposted(
     { ok, posted: false, jobId, out, samplesFile, tasks, written, reused, missing, failed, windowEnd },
     pairs([
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
-      ["by sample", samplesFile],
+      ["by sample", bySample],
       ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
       ...failed.map((one) => failureRow(one)),
       ["final by", windowEnd === undefined ? undefined : clockText(settledBy(client, windowEnd))],
