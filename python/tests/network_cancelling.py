@@ -23,7 +23,7 @@ class Cancelling(unittest.TestCase):
             self.assertEqual(result, 5000 - index)
             break
         self.assertTrue(0.999 * CON < refunded(results.job) < CON)
-        self.assertRaisesRegex(conun.ConunError, "pay again", list, results)
+        self.assertRaisesRegex(conun.ConunError, "run the tasks again", list, results)
 
     def test_cancel_from_a_thread_before_it_is_posted(self):
         results = conun.map(abs, [1], **UNTAKEN)

@@ -61,5 +61,5 @@ class Executing(unittest.TestCase):
         self.assertEqual(budget.grant(lambda: True), 9)
         budget = Budget(CON // 10, [])
         budget.charge(["first"], CON // 10, Cost(CON // 10, CON))
-        self.assertRaisesRegex(conun.ConunError, "budget of 0.1 CON is used up", budget.grant, lambda: True)
+        self.assertRaisesRegex(conun.ConunError, r"used up \(budget=0.1\)", budget.grant, lambda: True)
         self.assertRaisesRegex(TypeError, "budget=", executor, options=["--budget=2"])

@@ -68,7 +68,7 @@ class Packages(unittest.TestCase):
 
     def test_a_missing_module_is_refused_only_if_every_task_imports_it(self):
         (self.folder / "helper.py").write_text("import later")
-        self.assertRaisesRegex(conun.CannotTravel, "provides later.*Nothing was paid", self.select, "import helper")
+        self.assertRaisesRegex(conun.CannotTravel, "provides later.*No budget was used", self.select, "import helper")
         self.assertRegex(self.select("def plot():\n import helper").warnings[0], "provides later")
         for code in "try:\n import helper\nexcept ImportError:\n pass", "if TYPE_CHECKING:\n import later":
             self.assertEqual(self.select(code).warnings, [])

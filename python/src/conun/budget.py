@@ -39,7 +39,7 @@ class Budget:
             if cost.most != cost.spent and self._left() < self._total - self._left() - self._spent():
                 self._settle(jobs, is_wanted)
         if self._left() <= 0:
-            raise ConunError(f"The budget of {con_text(self._total).rstrip('0').rstrip('.')} CON is used up.")
+            raise ConunError(f"The budget is used up (budget={con_text(self._total).rstrip('0').rstrip('.')}).")
         return self._left()
 
     def _spent(self) -> int:

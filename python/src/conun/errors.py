@@ -23,7 +23,7 @@ class ConunError(Exception):
 
 
 class CannotTravel(ConunError):
-    """The function or an input cannot be sent, or needs what workers do not have. Nothing was paid."""
+    """The function or an input cannot be sent, or needs what workers do not have. No budget was used."""
 
 
 class TaskFailed(ConunError):

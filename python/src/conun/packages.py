@@ -86,7 +86,7 @@ def select(imports: Mapping[str, Need], installed: Installation, has_base: bool 
 
     def report(problem: str, advice: str, is_required: bool) -> None:
         if is_required:
-            raise CannotTravel(f"{problem}. {advice}. Nothing was paid.")
+            raise CannotTravel(f"{problem}. {advice}. No budget was used.")
         if (warning := f"{problem}, so tasks cannot import it. {advice}.") not in selection.warnings:
             selection.warnings.append(warning)
 

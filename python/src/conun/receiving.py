@@ -38,7 +38,7 @@ MISSING = {
 }
 KEPT = (
     "The value is kept with its job. If you trust the pool, `conun.attach(JOB, allow_pickle=True)` reads it "
-    "without paying again. The job's id is in `results.job`, `executor.jobs` and `conun job list`."
+    "without running it again. The job's id is in `results.job`, `executor.jobs` and `conun job list`."
 )
 
 
@@ -147,12 +147,12 @@ def error_of(failure: dict[str, Any]) -> ConunError:
             error = ConunError("This network does not use test tokens. Give the most CON to spend, such as budget=5.")
         case {"code": "PROGRAM_FAILED", "details": {"missing": missing, "log": log}}:
             advice = MISSING.get(missing, failure["hint"])
-            error = CannotTravel(f"The function cannot run on workers; nothing was paid.\n{log}\n{advice}")
+            error = CannotTravel(f"The function cannot run on workers; no budget was used.\n{log}\n{advice}")
         case {"code": "PROGRAM_FAILED", "details": {"task": index, "log": log, "outcome": outcome}}:
             words = f"{log}\n{ended_with(outcome)}".lstrip() if outcome.startswith("trap") or not log else log
-            error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; nothing was paid.")
+            error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; no budget was used.")
         case {"code": "REQUIREMENTS_UNMET"}:
-            error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} Nothing was paid."))
+            error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} No budget was used."))
         case _:
             error = ConunError(as_text("\n".join([failure["message"], *failure.get("causes", ()), failure["hint"]])))
     error.code = failure["code"]

@@ -126,7 +126,9 @@ class Run:
         if self.is_detached:
             raise ConunError(f'This job was detached: read its results with conun.attach("{self.job}").')
         if self._command:
-            raise ConunError("These results have been read, and another loop would pay again: keep them in a list.")
+            raise ConunError(
+                "These results have been read, and another loop would run the tasks again: keep them in a list."
+            )
         if Trial.is_child:
             raise ConunError("A task cannot start a map of its own.")
         if self.total and not self._is_stopped:
@@ -370,7 +372,7 @@ class Run:
         is_futile = sum(map(is_unreturnable, failures)) == len(tried) >= enough
         for failure in failures if stops_at or self._choices.raises else ():
             if is_futile or (stops_at and stops_at(failure)):
-                failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
+                failure.add_note("It failed in the sandbox on this machine; no budget was used.")
                 raise failure
 
     def _arrived(self, index: int, outcome: str, output: bytes) -> None:
