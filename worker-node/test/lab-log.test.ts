@@ -1,4 +1,6 @@
 import { expect } from "chai";
+import { labChecks, labFinishingText } from "../src/commands/lab-shown.ts";
+import { fail, ok, warn } from "../src/doctor/check.ts";
 import { labLines } from "../src/lab-log.ts";
 
 const JOB = `0x${"ab".repeat(32)}`;
@@ -9,7 +11,7 @@ describe("the log of a lab's machine in a terminal", () => {
   it("says what the machine does, and leaves out the market", () => {
     expect(shown(30, "revealed", { job: JOB, gas: "74793" })).to.equal("job 0xabababab: delivered results\n");
     expect(shown(30, "tasks paused: somebody uses it")).to.equal("tasks paused: somebody uses it\n");
-    expect(shown(30, "a missed answer still costs its bond, but rewards nobody for merely asking")).to.equal("");
+    expect(shown(30, "withdrew earnings to the owner")).to.equal("");
   });
 
   it("keeps every warning with its cause, which cannot command the terminal", () => {
@@ -22,5 +24,29 @@ describe("the log of a lab's machine in a terminal", () => {
     const [lines, error] = [labLines(), { code: "CHAIN_UNAVAILABLE", message: "No RPC address answered" }];
     const texts = ["a dispute is delayed", "worker: a round failed"].map((msg) => shown(40, msg, { error }, lines));
     expect(texts).to.eql(["warning: the lab's server does not answer; trying again\n", ""]);
+  });
+});
+
+describe("the commands of a lab's machine", () => {
+  const linesOf = (...results) => labChecks(results).map(({ level, name, detail }) => `${level} ${name}: ${detail}`);
+  const server = ok("rpc", "https://server: chain 7, block 12, 3 ms");
+  const noGas = fail("gas", "0 CON, less than gas.min_balance", "Send some.");
+
+  it("sum up the checks of gas and stake, and keep their failure", () => {
+    expect(linesOf(server, ok("gas", "1 CON"), warn("prices", "no rate", "Set one."))).to.eql([
+      "ok server: https://server answers in 3 ms",
+      "ok account: ready",
+    ]);
+    expect(linesOf(server, noGas)[1]).to.match(/^fail account: .* not ready/);
+  });
+
+  it("do not blame the account for an outage", () => {
+    const outage = fail("rpc", "No RPC address answered eth_chainId: ECONNREFUSED", "Add another RPC address.");
+    expect(linesOf(outage, noGas)).to.eql(["fail server: no answer: ECONNREFUSED"]);
+  });
+
+  it("never call it safe to switch off while `finish` waits", () => {
+    expect(labFinishingText({ commitments: [{ status: "revealed" }] })).to.contain("until its results are final");
+    expect(labFinishingText({ leased: 2, commitments: [] })).to.contain("finished 2 batches");
   });
 });

@@ -12,8 +12,10 @@ import { sleepCheck } from "../doctor/sleep.ts";
 import { storageChecks } from "../doctor/storage.ts";
 import { windowsKeysCheck } from "../doctor/windows-keys.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { modeOf } from "./join-public.ts";
+import { labChecks, speaksOfLab } from "./lab-shown.ts";
 import { hasOperator } from "./operator.ts";
 
 export interface DoctorOptions {
@@ -25,17 +27,23 @@ export interface DoctorOptions {
 
 /** Checks everything that a worker needs, or a watcher. Returns the exit code: 0 unless a check failed. */
 export async function doctorCommand(context: CommandContext, options: DoctorOptions): Promise<number> {
-  const { out, signal } = context;
+  const { loaded, out, signal } = context;
   const results: CheckResult[] = [];
   for (const check of await checksOf(context, options)) {
     signal.throwIfAborted();
     results.push(...(await run(check)));
   }
-  const count = (level: CheckResult["level"]) => results.filter((result) => result.level === level).length;
-  const summary = { ok: count("ok"), warn: count("warn"), fail: count("fail") };
-  const last = `${summary.ok} ok, ${summary.warn} with warnings, ${summary.fail} failed`;
-  out.result({ ...summary, checks: results }, [...results.map(line), "", last].join("\n"));
+  const summary = countsOf(results);
+  const shown = speaksOfLab(context, readStatus(loaded.stateDir)) ? labChecks(results) : results;
+  const { ok, warn, fail } = countsOf(shown);
+  const last = `${ok} ok, ${warn} with warnings, ${fail} failed`;
+  out.result({ ...summary, checks: results }, [...shown.map(line), "", last].join("\n"));
   return summary.fail > 0 ? exitCode.unexpected : exitCode.ok;
+}
+
+function countsOf(results: readonly CheckResult[]): Record<CheckResult["level"], number> {
+  const count = (level: CheckResult["level"]) => results.filter((result) => result.level === level).length;
+  return { ok: count("ok"), warn: count("warn"), fail: count("fail") };
 }
 
 async function checksOf(

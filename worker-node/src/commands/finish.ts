@@ -7,6 +7,7 @@ import { readStatus } from "../services/status/status-file.ts";
 import { SAFE_TO_SWITCH_OFF, switchOffText } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { CommandContext } from "./context.ts";
+import { labFinishingText, speaksOfLab } from "./lab-shown.ts";
 import { keyMissing } from "./operator.ts";
 import { absenceOf, localState } from "./status.ts";
 
@@ -15,6 +16,7 @@ const LOOK_MS = 500;
 const AGAIN_MS = 600_000;
 const ASKED =
   "The worker takes no new work until `conun-worker resume` or its next start, also if you end this command.";
+const LEFT_UNFINISHED = "the worker does not run, but has unfinished work; start it with `conun-worker start`";
 
 /** Has the worker take no new work, and waits until its machine can be switched off at no cost. */
 export async function finishCommand(context: CommandContext): Promise<number> {
@@ -34,7 +36,9 @@ export async function finishCommand(context: CommandContext): Promise<number> {
     if (operator === undefined && seat === undefined) throw keyMissing(loaded);
     if (operator === undefined || active !== undefined) return end(true, SAFE_TO_SWITCH_OFF);
     const isOpen = status !== undefined && atRisk(status) !== undefined;
-    if (!running) return isOpen ? end(false, absenceOf(state)?.what ?? "") : end(true, SAFE_TO_SWITCH_OFF);
+    const isLab = speaksOfLab(context, status);
+    if (!running && !isOpen) return end(true, SAFE_TO_SWITCH_OFF);
+    if (!running) return end(false, isLab ? LEFT_UNFINISHED : (absenceOf(state)?.what ?? ""));
     const since = intentSince(loaded.stateDir, "finish");
     if (isAsked && since === 0) return end(false, "the worker was resumed, and takes work again");
     if (!isAsked || since < (status?.startedAt ?? 0)) announceIntent(loaded.stateDir, "finish");
@@ -46,7 +50,8 @@ export async function finishCommand(context: CommandContext): Promise<number> {
       clearAt = isClear ? status.updatedAt : Number.POSITIVE_INFINITY;
       const about = summaryOf(status);
       if (!isClear && (about !== told.about || Date.now() > told.at + AGAIN_MS)) {
-        out.note(sentence(isOpen ? switchOffText(status) : "finishing the batches in hand"));
+        const openText = isLab ? labFinishingText : switchOffText;
+        out.note(sentence(isOpen ? openText(status) : "finishing the batches in hand"));
         told = { about, at: Date.now() };
       }
     }

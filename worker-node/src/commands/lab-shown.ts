@@ -1,5 +1,6 @@
-/** What `status` and `why` say on a lab's machine, where the invitation provides gas and stake. */
+/** What `status`, `why`, `finish` and `doctor` say on a lab's machine, where the invitation provides gas and stake. */
 import { count } from "@conun/cli-kit";
+import { type CheckResult, fail, ok } from "../doctor/check.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";
 import { SAFE_TO_SWITCH_OFF } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -15,6 +16,12 @@ export function labSwitchOffText({ leased = 0, claimed, commitments }: WorkerSta
   const batches = leased + (claimed?.batches ?? 0) + commitments.filter(({ status }) => status === "committed").length;
   if (batches === 0) return SAFE_TO_SWITCH_OFF;
   return `keep this machine on until it has finished ${count(batches, "batch", "batches")} of tasks; if it goes off now, that work is repeated`;
+}
+
+/** For a worker that has results to stand by, even if it has no batch in hand. */
+export function labFinishingText(status: WorkerStatus): string {
+  const text = labSwitchOffText(status);
+  return text === SAFE_TO_SWITCH_OFF ? "keep this machine on until its results are final" : text;
 }
 
 const NO_SERVER = { what: "The lab's server does not answer.", todo: "Check that it runs: conun-worker doctor" };
@@ -40,6 +47,30 @@ export function labObstacles(obstacles: readonly Obstacle[]): Obstacle[] {
     one.code in OBSTACLES && !OBSTACLES[one.code] ? [] : { ...one, ...OBSTACLES[one.code] },
   );
   return [...new Map(reworded.map((one) => [one.what, one])).values()];
+}
+
+/** The checks of what the invitation provides. */
+const OF_ACCOUNT = ["contracts", "logs", "requests", "gas", "stake", "prices", "payouts", "disputes"];
+
+function labCheck(result: CheckResult): CheckResult {
+  const { name, level, detail } = result;
+  if (name === "clock") return { ...result, detail: detail.replace("the chain", "the server") };
+  if (name === "worker") return { ...result, detail: detail.replace(/; .*/s, "; it has unfinished work") };
+  if (name !== "rpc") return result;
+  const plain = detail
+    .replace(/: chain \d+, block \d+,/, " answers in")
+    .replace(/^No RPC address answered \w+/, "no answer");
+  const todo = level === "ok" ? undefined : "Check that the lab's server runs, and that this machine can reach it.";
+  return { name: "server", level, detail: plain, todo };
+}
+
+/** Sums the checks of the account up in one line. They all fail while the server is unreachable, and are then left out. */
+export function labChecks(results: readonly CheckResult[]): CheckResult[] {
+  const ofAccount = results.filter(({ name }) => OF_ACCOUNT.includes(name));
+  const shown = results.filter((result) => !ofAccount.includes(result)).map(labCheck);
+  if (ofAccount.length === 0 || shown.some(({ name, level }) => name === "server" && level === "fail")) return shown;
+  const isReady = ofAccount.every(({ level }) => level !== "fail");
+  return [...shown, isReady ? ok("account", "ready") : fail("account", NOT_SET_UP.what, NOT_SET_UP.todo)];
 }
 
 const IN_HAND = "This machine has as much unconfirmed work as it may. It takes more when that is final.";

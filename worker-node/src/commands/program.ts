@@ -18,7 +18,7 @@ const runs = () => import("./start.ts");
 export function createProgram(signal: AbortSignal, exit: (code: number) => void): Command {
   const program = commandLine(
     "conun-worker",
-    "Run a CONUN worker: claim tasks, run them in a sandbox and get paid per step.",
+    "Run a CONUN worker: compute tasks in a sandbox, for your lab or for pay on an open market.",
     VERSION,
   );
   addGlobalOptions(program);

@@ -59,7 +59,11 @@ export async function localState({ loaded }: CommandContext): Promise<LocalState
 export function absenceOf({ running, stuck, status }: LocalState): Obstacle | undefined {
   if (running && !stuck) return undefined;
   const [code, what, todo] = running
-    ? ["silent", "The worker has not reported recently", "Check its log, and restart it."]
+    ? [
+        "silent",
+        "The worker has not reported recently",
+        "If conun-worker doctor cannot reach the network, the worker is waiting for it. Otherwise check its log, and restart it.",
+      ]
     : ["off", "The worker does not run", "conun-worker start"];
   return { code, what: `${[what, ...(status === undefined ? [] : leftOpen(status))].join("; ")}.`, todo };
 }

@@ -36,10 +36,16 @@ const WATCHES: Obstacle = {
 /** Seconds for which a loss explains missing pay. */
 const LATELY = 7 * 86_400;
 
+/** A worker writes no report while it waits for its network. */
+const duringOutage = (obstacle: Obstacle): Obstacle =>
+  obstacle.code === "silent"
+    ? { ...obstacle, todo: "Leave it running: it continues by itself when the network answers." }
+    : obstacle;
+
 /** Answers "why am I not getting work, or pay". */
 export async function whyCommand(context: CommandContext): Promise<void> {
   const state = await localState(context);
-  const obstacles = obstaclesOf(state, context);
+  let obstacles = obstaclesOf(state, context);
   const live = state.running && !state.stuck && state.status !== undefined;
   const watches = live && state.status?.works === false;
   let refusals: readonly RefusalSummary[] = live && !watches ? (state.status?.refusals ?? []) : [];
@@ -50,7 +56,8 @@ export async function whyCommand(context: CommandContext): Promise<void> {
       ({ profit, refusals } = now);
       obstacles.push(...accountObstacles({ ...now, works: true }, context.loaded.config.gas.min_balance));
     } catch (error) {
-      const { message, hint } = describeError(error);
+      const { code, message, hint } = describeError(error);
+      if (code === "CHAIN_UNAVAILABLE") obstacles = obstacles.map(duringOutage);
       obstacles.push({ code: "chain-error", what: `The chain cannot be read: ${message}`, todo: hint });
     }
   }

@@ -32,10 +32,7 @@ export class Silence
     try {
       const receipt = await requirePledges(client, { allotmentId, signal });
       if (receipt === undefined) return;
-      log.info(
-        { allotmentId, tx: receipt.hash },
-        "a missed answer still costs its bond, but rewards nobody for merely asking",
-      );
+      log.info({ allotmentId, tx: receipt.hash }, "set up so that nobody gains from merely asking for its results");
     } catch (error) {
       if (signal.aborted) return;
       this.#notBefore.set(allotmentId, clock.mined() + AGAIN);

@@ -54,7 +54,7 @@ export class ClaimCheck
     const allotment = account.for(job.spec)?.self.allotmentId;
     if (allotment !== undefined && !stateCheck.confirms({ job: job.id, batch, slot, allotment })) return;
     const facts = { job: job.id, batch: `${batch}`, slot, turn };
-    if (this.#isDisplaced(draft)) log.info(facts, "another worker's backup finished the batch first; no stake is lost");
+    if (this.#isDisplaced(draft)) log.info(facts, "another worker's backup finished the batch first; nothing is lost");
     else log.warn(facts, "a claim is not on chain any more");
     draft.loseHold();
   }
