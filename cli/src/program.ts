@@ -46,7 +46,7 @@ export function createProgram(
 ): Command {
   const program = commandLine(
     "conun",
-    "Run programs on an open market of staked workers, with results backed by fraud proofs.",
+    "Run programs on many machines: those of your lab, or an open market with results backed by fraud proofs.",
     VERSION,
   );
   addGlobalOptions(program);
@@ -202,7 +202,9 @@ export function createProgram(
     .action(act(async () => (await import("./commands/job/submit/fund.ts")).fundCommand));
   job
     .command("cancel")
-    .description("close a job and refund the batches that have not started; as a network's administrator, stop any job")
+    .description(
+      "close a job and release the budget of the batches that have not started; as a network's administrator, stop any job",
+    )
     .argument("<job>", JOB)
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));

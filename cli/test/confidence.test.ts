@@ -59,7 +59,9 @@ describe("a job with a confidence", function () {
 
   it("is planned with its cost, and checked with it by a machine that has no record of the job", async () => {
     const { value, stderr } = await json(...(await map("--confidence", "0.9", "--no-wait", "--key", "sure")));
-    expect(stderr).to.match(new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker.* no CON`));
+    expect(stderr).to.match(
+      new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker.* none of the budget`),
+    );
     const { stdout } = await commandIn("other")("job", "get", value.jobId, "--out", path("sure"), "--early");
     expect(stdout).to.match(new RegExp(`assurance +${REACHED} (No audit was drawn|Audits: 0 of \\d+ answered)`));
     const raised = await command(...(await map("--confidence", "0.99", "--no-wait", "--key", "sure")));

@@ -4,9 +4,14 @@ import { expect } from "chai";
 import { compute } from "../src/commands/job/options.ts";
 import { describeFailures } from "../src/commands/job/plan/warnings.ts";
 import { withInputNumbers, withInputsNamed } from "../src/commands/job/record/task-numbers.ts";
+import { describeRepost } from "../src/commands/job/reposts.ts";
 import { left } from "../src/commands/job/results/collect.ts";
 import { tasksFailed } from "../src/commands/job/results/results.ts";
 import { fileWarning } from "../src/commands/job/stream-events.ts";
+import { runNotes } from "../src/commands/job/track/run-notes.ts";
+import { segmentsText } from "../src/commands/job/track/segments.ts";
+import { StepsProgress } from "../src/commands/pipeline/progress.ts";
+import { withUnclaimedRunning } from "../src/commands/status.ts";
 import { rewordForLab } from "../src/lab/errors.ts";
 import { LAB_WORDS, MARKET_WORDS, noteLab, wordsFor } from "../src/lab/words.ts";
 
@@ -41,6 +46,38 @@ describe("a lab's words", () => {
     );
   });
 
+  it("keep money out of fraud warnings, reposts and progress lines, unless --verbose is given", () => {
+    function linesOf(verbose) {
+      const lines = [];
+      const context = { config: {}, verbose, out: { note: (line) => lines.push(line) } };
+      noteLab(context, true);
+      const note = runNotes(context, { deployment: { chainId: 1 } });
+      const event = { results: [{ jobId: "0x1", owner: "0x2" }], cost: { bonds: 1n, gas: 1n }, refuted: 1 };
+      for (const type of ["challenging", "unchallenged", "challenged"]) note({ ...event, type });
+      const progress = new StepsProgress(["count"], wordsFor(context));
+      progress.tell({ step: 0, progress: { tasks: 1, settled: 1, revealed: 0, refunded: 0, spent: con("1") } });
+      const repost = { kind: "tooDear", tasks: [0], needed: con("2"), left: con("1") };
+      const long = {
+        tasks: [],
+        segments: 1,
+        steps: 1n,
+        spent: 1n,
+        left: 1n,
+        reserved: 1n,
+        shortage: { reason: "gas" },
+      };
+      return [
+        ...lines,
+        progress.text,
+        segmentsText(long, wordsFor(context)),
+        describeRepost(repost, wordsFor(context)),
+      ];
+    }
+    const hasMoney = (line) => /CON|gas|bond|paid|reward/.test(line);
+    expect(linesOf(false).map(hasMoney)).to.eql(Array(6).fill(false));
+    expect(linesOf(true).map(hasMoney)).to.eql(Array(6).fill(true));
+  });
+
   it("name the limit that a task has met, and leave the user's text as it is", () => {
     const first = { index: 1, origin: "line 2: 5 CON trap: x", kind: "trapped", code: 1, trap: "memoryLimit" };
     expect(inLab(tasksFailed(first, 2, 3, {}, true, LAB_WORDS))).to.contain(
@@ -56,6 +93,14 @@ describe("messages about a job", () => {
     const message = "Task 0 gives different outputs. The runs of task 0 differ.";
     expect(withInputsNamed(message, () => 7)).to.equal(`${message} Task 0 of this job is your task 7.`);
     expect(withInputsNamed(message, (task) => task)).to.equal(message);
+  });
+
+  it("count a task that a machine computes before its claim as running, and a check's task not twice", () => {
+    const tasks = { total: 3, waiting: 2, running: 1, done: 0 };
+    const job = { jobId: "0x1", tasks, machines: ["pc1"], waitingFor: [], children: [] };
+    const machines = [{ running: [{ jobId: "0x1", tasks: 2 }] }, { running: [{ jobId: "0x2", tasks: 5 }] }];
+    expect(withUnclaimedRunning(job, machines).tasks).to.include({ waiting: 1, running: 2 });
+    expect(withUnclaimedRunning({ ...job, children: [{ tasks }] }, machines).tasks).to.eql(tasks);
   });
 
   it("show no placeholder for a job that has no id yet", () => {

@@ -39,6 +39,20 @@ describe("the list of jobs", () => {
     expect(lines("x".repeat(60))[2]).to.equal(`  ${"x".repeat(60)}`);
   });
 
+  it("calls a job neither done if tasks failed, nor waiting while a machine computes it", () => {
+    const stateOf = (job) =>
+      describeJobs([{ ...JOB, ...job }], { requesters: false })
+        .split("\n")[1]
+        .split(/ {2,}/)[2];
+    const jobs = [
+      { state: "done", failed: 0 },
+      { state: "done", failed: 2 },
+      { state: "incomplete", failed: 1 },
+      { state: "waiting", isComputed: true },
+    ];
+    expect(jobs.map(stateOf)).to.eql(["done", "2 failed", "incomplete, 1 failed", "running"]);
+  });
+
   it("tells jobs apart that are closed or open alike", () => {
     const state = (closedAt: number | undefined, counts: Partial<Left["progress"]> | undefined, now = 50) => {
       const progress = counts && { waiting: 0, claimed: 0, committed: 0, revealed: 0, ...counts };

@@ -77,10 +77,12 @@ describeWithEngines("a lab that follows its page of the manual", () => {
       [laptop, `conun job describe ${job}`, /used +less than 0.01 thread-hours/, /funded +[\d.]+ CON/],
       [laptop, `conun job explain ${job} 0`, `${machine} took the task`, /time +gas +transaction/],
       [desktop, "conun-worker status", /containers +on/, /stake +.* CON/],
+      [desktop, "conun-worker doctor", /account: ready/, /stake: .* CON/],
     ]) {
       expect(await said(computer, line)).to.match(new RegExp(plain));
       expect((await computer.run(`${line} --verbose`)).out).to.match(detail);
     }
+    expect(await said(laptop, `conun job get ${job} --revealed --out unchecked`)).to.match(/checked +no result/);
     expect(await said(desktop, "conun-worker why")).to.match(/held back|not worked on/);
     expect(await said(desktop, "conun-worker pause 1s")).to.contain("Tasks are paused");
     const described = JSON.parse((await laptop.run(`conun job describe ${job} --output json`)).out);

@@ -4,6 +4,7 @@ import { type Conun, con, type Job, type LongRun, revoke } from "@conun/sdk";
 import { expect } from "chai";
 import { longPlan } from "../../cli/src/commands/job/plan/long-plan.ts";
 import { disputesText, openDisputes } from "../../cli/src/commands/job/track/disputes.ts";
+import { noteLab } from "../../cli/src/lab/words.ts";
 import { Hand } from "../lib/dispute/hand.ts";
 import { forProofs } from "../lib/dispute/stage.ts";
 import {
@@ -102,6 +103,11 @@ describeScenarios(
       const measured = { meanSteps: 1n, seconds: 1, segments: { steps: 1n, seconds: 1, checkpointBytes: 1 } };
       const plan = (options) => longPlan({ config: {} }, conun, { ...estimate, measured }, BUDGET, options);
       expect(await plan({})).to.include("a second owner confirms");
+      const inLab = { config: {} };
+      noteLab(inLab, true);
+      expect(await longPlan(inLab, conun, { ...estimate, measured }, BUDGET, {}))
+        .to.match(/thread-hours.*a second machine confirms/s)
+        .and.not.match(/CON|gas|refund/);
       const { fetch } = globalThis;
       const old = mock.method(globalThis, "fetch", async (url, ...rest) => {
         const response = await fetch(url, ...rest);

@@ -65,8 +65,21 @@ async function withLocalName(job: QueuedJob): Promise<QueuedJob> {
   return { ...job, name: job.name ?? (program && shortLine(program, 40)) };
 }
 
+/** Counts the tasks that machines compute before they claim them as running. The machines' figures include a job's children. */
+export function withUnclaimedRunning(job: QueuedJob, machines: readonly Machine[]): QueuedJob {
+  const held = machines.flatMap(({ running }) => running).filter(({ jobId }) => jobId === job.jobId);
+  const inHand = held.reduce((sum, { tasks }) => sum + tasks, 0);
+  const counted = [job, ...job.children].reduce((sum, { tasks }) => sum + tasks.running, 0);
+  const unclaimed = Math.min(job.tasks.waiting, inHand - counted);
+  if (unclaimed <= 0 || job.machines.length === 0) return job;
+  const tasks = { ...job.tasks, running: job.tasks.running + unclaimed, waiting: job.tasks.waiting - unclaimed };
+  return { ...job, tasks, waitingFor: tasks.waiting === 0 ? [] : job.waitingFor };
+}
+
 async function describeStatus({ time, trusted, machines, queue, omittedJobs }: NetworkStatus): Promise<string> {
-  const jobs = await Promise.all(queue.flatMap((user) => user.jobs).map(withLocalName));
+  const jobs = await Promise.all(
+    queue.flatMap((user) => user.jobs).map((job) => withLocalName(withUnclaimedRunning(job, machines))),
+  );
   return [
     machines.length === 0 ? "no machines" : describeMachines(machines),
     jobs.length === 0 ? "no job is waiting or running" : describeQueue(jobs, time),

@@ -4,14 +4,14 @@ import { shortId } from "../commands/job/job-id.ts";
 import { evidenceText, runRows } from "../commands/job/results/summary.ts";
 import { clockText, type Standing } from "../commands/job/settle/leaving.ts";
 import { COMMAND } from "../name.ts";
-import type { Row } from "../output/output.ts";
+import { type Row, timeText } from "../output/output.ts";
 import { LAB_WORDS } from "./words.ts";
 
 /** Whether a verdict only says that a trusted lab's results needed no check. */
 export const isAsTrusted = ({ isTrusted, outcome }: RunSummary["verdicts"][number]): boolean =>
   isTrusted === true && outcome === "unchecked";
 
-function checkedText(run: RunSummary): string {
+export function checkedText(run: RunSummary): string {
   const { verdicts, bought, checked } = run;
   const isUnchecked = verdicts.length > 0 && verdicts.every(({ outcome }) => outcome === "unchecked");
   if (!isUnchecked || bought + checked.recomputed > 0) return evidenceText(run);
@@ -22,8 +22,19 @@ export const usedText = ({ settled, cost }: RunSummary): string => LAB_WORDS.amo
 
 /** What was checked, what was wrong, and how much of the quota was used. */
 export function labRunRows(jobId: string, run: RunSummary, foundEarlier: boolean): Row[] {
-  const wrong = runRows(jobId, run, foundEarlier).filter(([name]) => name === "corrected" || name === "forgeries");
+  const wrong = runRows(jobId, run, foundEarlier, 0, LAB_WORDS).filter(
+    ([name]) => name === "corrected" || name === "forgeries",
+  );
   return [["checked", checkedText(run)], ...wrong, ["used", usedText(run)]];
+}
+
+/** For results that were taken before they were checked. @param windowEnd Undefined if they are final. */
+export function labUncheckedRows(jobId: string, windowEnd: number | undefined): Row[] {
+  return [
+    ["checked", "no result (--revealed)"],
+    ["final after", windowEnd === undefined ? undefined : timeText(windowEnd)],
+    ["afterwards", `run \`${COMMAND} job get ${shortId(jobId)}\` without --revealed to finish the job`],
+  ];
 }
 
 /**

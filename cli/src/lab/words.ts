@@ -12,13 +12,17 @@ export interface Words {
   readonly funds: string;
   /** What becomes of the unused part of a budget, after "is". */
   readonly refunded: string;
+  /** What becomes of a wrong result that nobody refutes, after "is". */
+  readonly paid: string;
+  /** The heading of what a job has cost. */
+  readonly spent: string;
   /** What becomes of the running work of a job that is closed. */
   readonly runsOn: string;
   /** What follows the number of tasks that a closed job has left. */
   readonly unfinished: string;
   job(id: string): string;
   /** These four take wei. */
-  amount(wei: bigint): string;
+  amount(wei: bigint, rounding?: "up" | "down"): string;
   estimate(wei: bigint): string;
   exact(wei: bigint): string;
   /** As `--budget` takes it. */
@@ -32,10 +36,12 @@ export const MARKET_WORDS: Words = {
   worker: "worker",
   funds: "CON",
   refunded: "refunded",
+  paid: "paid",
+  spent: "spent",
   runsOn: "Running batches are still paid.",
   unfinished: "still running or unsettled",
   job: (id) => id,
-  amount: (wei) => roughCon(wei),
+  amount: roughCon,
   estimate: aboutCon,
   exact: conText,
   argument: (wei) => roughAmount(wei, "up"),
@@ -54,10 +60,12 @@ export const LAB_WORDS: Words = {
   worker: "machine",
   funds: "quota",
   refunded: "returned to your quota",
+  paid: "accepted",
+  spent: "used",
   runsOn: "Running tasks will finish.",
   unfinished: "still running or finishing",
   job: (id) => id.slice(0, 10),
-  amount: (wei) => threadHoursText(wei),
+  amount: (wei, rounding) => threadHoursText(wei, rounding && (rounding === "up" ? "ceil" : "floor")),
   estimate: (wei) => threadHoursText(wei, "ceil"),
   exact: (wei) => threadHoursText(wei),
   argument: (wei) => `${Math.ceil(threadHoursOf(wei) * 100) / 100}h`,

@@ -30,7 +30,7 @@ const WORDS: Readonly<Record<WaitingCause, string>> = {
 const ORDER = Object.keys(WORDS);
 
 const SHORTAGES: Readonly<Record<BudgetShortage, string>> = {
-  reserved: "the budget is reserved for batches that are not paid yet",
+  reserved: "the budget is reserved for batches that are not final yet",
   unfunded: "the job's project has not paid enough yet",
   "used-up": "the budget is used up",
 };

@@ -7,6 +7,7 @@ import { type Conun, SecretScan } from "@conun/sdk/node";
 import * as z from "zod/mini";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { agreeOnBudget } from "./plan/budget.ts";
 import { warnOnce } from "./plan/warnings.ts";
@@ -138,7 +139,8 @@ async function follow(
   const summary = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
     showRun(screen, conun, job, sink, settings),
   );
-  if (summary.forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(summary.forgeries)}`);
+  if (summary.forgeries.detected > 0)
+    context.out.note(`warning: ${forgeriesText(summary.forgeries, wordsFor(context))}`);
   const disputed = disputedFailure(job.id, summary);
   if (disputed !== undefined) throw disputed;
   return summary;

@@ -2,10 +2,11 @@ import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
 import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
 import { threadHoursFigure } from "@conun/sdk/internal";
-import { readNames } from "@conun/sdk/internal/status";
-import { connect } from "../../connect.ts";
+import { chainTime, JobReports, leasesOf, type Names, readNames } from "@conun/sdk/internal/status";
+import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
+import { COMMAND } from "../../name.ts";
 import { type Columns, count, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
@@ -16,6 +17,7 @@ import { guaranteeText } from "./results/guarantee.ts";
 import { type Relation, relationsOf } from "./track/family.ts";
 import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
 import { isInStream, readWholeTree } from "./track/task-stream.ts";
+import { isComputedUnclaimed } from "./track/whereabouts.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
 export interface ListedJob extends PastJob, Relation {
@@ -26,9 +28,17 @@ export interface ListedJob extends PastJob, Relation {
   readonly streamJobs?: number;
   /** Undefined where the node does not tell. */
   readonly state: Standing | undefined;
+  /** How many of its tasks failed. Only on a closed network, for a job that has ended and is not private. */
+  readonly failed?: number | undefined;
+  /** Whether machines compute tasks that wait by the chain. JSON does not have it. */
+  readonly isComputed?: boolean;
   /** With a few words for it; undefined where the job or its manifest cannot be read. */
   readonly guarantee?: (Guarantee & { readonly summary: string }) | undefined;
 }
+
+/** The longest time for which storage is asked how tasks ended. */
+const FAILURES_MS = 5_000;
+const ENDED: readonly (Standing | undefined)[] = ["done", "not final", "incomplete"];
 
 /** `conun job list`: the newest jobs of a requester, our own without --requester; of everybody with --all. */
 export async function listCommand(
@@ -51,12 +61,14 @@ export async function listCommand(
   signal.throwIfAborted();
   const { isLab } = wordsFor(context);
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
-  const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined, isLab });
+  const isOwn = requester !== undefined && options.requester === undefined;
+  const none = isOwn ? `you have no jobs; \`${COMMAND} job list --all\` lists those of all users` : "no jobs";
+  const list = jobs.length === 0 ? none : describeJobs(jobs, { requesters: requester === undefined, isLab });
   context.out.result(
     {
       ok: true,
       ...withoutCursor(told),
-      jobs: jobs.map(({ id: jobId, funded: budget, ...job }) => ({ jobId, budget, ...job })),
+      jobs: jobs.map(({ id: jobId, funded: budget, isComputed: _, ...job }) => ({ jobId, budget, ...job })),
     },
     `${list}${isLab ? "" : `\n\nFrom ${describeSource(told)}`}${older}`,
   );
@@ -85,6 +97,8 @@ async function listed(
   const relations = await relationsOf(context, conun.client, postings, requester).catch(unknown);
   const names = await readNames(conun.client, signal);
   const titles = await jobNames(context, conun.client);
+  const { storage = [] } = await networkOf(context);
+  const reports = names.directory && storage.length > 0 ? new JobReports(conun.client, storage) : undefined;
   return Promise.all(
     jobs.map(async (job, index) => {
       const name = (await readRecord(job.id).catch(unknown))?.program;
@@ -104,9 +118,34 @@ async function listed(
       const title = job.name ?? (posted && (await titles.nameOf(postingOf(posted))));
       const row: ListedJob = { ...known, name: title, state: undefined, ...(await standing().catch(unknown)) };
       const isStopped = row.state === "waiting" && posted !== undefined && names.isStopped(posted);
-      return isStopped ? { ...row, state: "cancelled" } : row;
+      if (isStopped) return { ...row, state: "cancelled" };
+      if (row.state === "waiting" && posted !== undefined)
+        return { ...row, isComputed: await isComputed(context, posted, names).catch(() => false) };
+      const isReadable = ENDED.includes(row.state) && found?.isPrivate !== true;
+      return { ...row, failed: isReadable && reports ? await failedTasks(reports, job, signal) : undefined };
     }),
   );
+}
+
+async function isComputed(context: Context, job: Job, names: Names): Promise<boolean> {
+  const { signal } = context;
+  const [state, now] = await Promise.all([job.state({ signal }), chainTime(job.client, signal)]);
+  const leases = await leasesOf(job.client, state, signal);
+  return isComputedUnclaimed(context, job.client, state, { names, now, leases });
+}
+
+/** Undefined if storage does not tell in time. */
+async function failedTasks(reports: JobReports, { id }: PastJob, signal: AbortSignal): Promise<number | undefined> {
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(FAILURES_MS)]);
+  const tally = (await reports.read(id, limited).catch(() => undefined))?.tally;
+  return tally === undefined || (tally.failed === 0 && tally.finished > 0) ? undefined : tally.failed;
+}
+
+function stateText({ state, failed, isComputed }: ListedJob): string {
+  if (failed) return `${state === "done" ? "" : `${state}, `}${failed} failed`;
+  if (isComputed) return "running";
+  // The chain does not tell a cancellation from a run that closed its job.
+  return state === "cancelled" ? "closed" : (state ?? "unknown");
 }
 
 /** Columns of a terminal that the list takes at most. */
@@ -115,8 +154,7 @@ const GAP = "  ";
 
 /** The columns of `conun job list` after job and name, which takes what they leave. */
 const COLUMNS: Columns<ListedJob> = {
-  // The chain does not tell a cancellation from a run that closed its job.
-  state: ({ state }) => (state === "cancelled" ? "closed" : (state ?? "unknown")),
+  state: stateText,
   posted: ({ postedAt }) => timeText(postedAt),
   tasks: ({ tasks }) => tasks,
   batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}`,

@@ -1,6 +1,7 @@
-import { duration, roughCon } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit";
 import type { MapOptions, Repost } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
+import { MARKET_WORDS } from "../../lab/words.ts";
 import { count } from "../../output/output.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { showMeasuring } from "./plan/measuring.ts";
@@ -11,7 +12,7 @@ export function repostOptions(context: Context, options: JobOptions): MapOptions
   return { ...estimateOptions(options), onMeasuring: showMeasuring(context), onWarning: () => undefined };
 }
 
-export function describeRepost(repost: Repost): string {
+export function describeRepost(repost: Repost, words = MARKET_WORDS): string {
   const cut = `${count(repost.tasks.length, "task")} ran out of steps`;
   switch (repost.kind) {
     case "measuring":
@@ -20,11 +21,11 @@ export function describeRepost(repost: Repost): string {
       return `${cut}: reposting waits until the other results are final, because they reserve the budget`;
     case "posted": {
       const final = `final ${duration(repost.challengeWindow)} after its results`;
-      return `${cut}: reposted with a limit of ${repost.steps.toLocaleString("en")} steps, within the budget, as job ${repost.jobId}; ${final}`;
+      return `${cut}: reposted with a limit of ${repost.steps.toLocaleString("en")} steps, within the budget, as job ${words.job(repost.jobId)}; ${final}`;
     }
     case "endless":
       return `warning: ${cut} and did not finish locally either: look for an infinite loop, or split the work into more inputs`;
     case "tooDear":
-      return `warning: ${cut}; reposting needs ${roughCon(repost.needed, "up")}, but only ${roughCon(repost.left, "down")} of the budget is left`;
+      return `warning: ${cut}; reposting needs ${words.amount(repost.needed, "up")}, but only ${words.amount(repost.left, "down")} of the budget is left`;
   }
 }

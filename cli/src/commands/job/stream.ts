@@ -9,6 +9,7 @@ import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { offerToStay } from "../../resident.ts";
 import type { SourceOptions } from "../program/source.ts";
 import { type AppendOptions, appendingLink, appendTo } from "./append.ts";
@@ -173,7 +174,7 @@ export async function tellResults(
   const most = await mostCost(job, summary, hasReposted, context.signal).catch(() => undefined);
   await tell(context, { event: "cost", spent, most });
   await forgetJob(job.id);
-  if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);
+  if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries, wordsFor(context))}`);
   if (checked.segments !== undefined && checked.segments.confirmed < checked.segments.total)
     context.out.note(`warning: only ${evidenceText(summary)}`);
   const missing = Number(job.spec.taskCount) - told.size;

@@ -1,7 +1,7 @@
-import { roughCon } from "@conun/cli-kit";
 import type { GoneOutputs } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
-import { conText, count } from "../../output/output.ts";
+import { wordsFor } from "../../lab/words.ts";
+import { count } from "../../output/output.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 
 /** Tells which outputs are gone, and asks whether their tasks may run again: one question at a time. */
@@ -32,10 +32,11 @@ export class AgainQuestions {
   }
 
   async #ask({ step, job, tasks, paid }: GoneOutputs): Promise<void> {
+    const words = wordsFor(this.#context);
     const which = `the outputs of ${tasks} of its ${count(Number(job.spec.taskCount), "task")}`;
     const what = `step ${step + 1}, ${this.#names[step]}: ${which} are needed but no longer in storage`;
-    this.#context.out.note(`${what}; running these again costs about ${roughCon(paid)}`);
-    const question = `Run ${count(tasks, "task")} again, within the budget of ${conText(this.#budget)}?`;
+    this.#context.out.note(`${what}; running these again costs about ${words.amount(paid)}`);
+    const question = `Run ${count(tasks, "task")} again, within the budget of ${words.exact(this.#budget)}?`;
     await confirmSpending(this.#context, question);
     this.#open--;
   }

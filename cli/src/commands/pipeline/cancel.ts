@@ -1,5 +1,6 @@
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
@@ -30,7 +31,8 @@ export async function cancelCommand(
     );
     return;
   }
-  const loss = now ? "The work of its running tasks is lost." : "Running batches are still paid.";
+  const words = wordsFor(context);
+  const loss = now ? "The work of its running tasks is lost." : words.runsOn;
   await confirmSpending(context, `Cancel the pipeline? ${loss}`);
   await requestStop(path, signal);
   let { jobs, running, unstopped } = await conun.cancelPipeline(steps, { key, now, signal });
@@ -46,6 +48,6 @@ export async function cancelCommand(
   const text =
     jobs.length === 0
       ? `the pipeline has no job; if it was started on another machine and has changed since, \`${COMMAND} job list\` shows the earlier jobs`
-      : `${count(jobs.length, "job")} closed, ${count(running, "task")} not final yet; the unspent budget is refunded\n${resume}`;
+      : `${count(jobs.length, "job")} closed, ${count(running, "task")} not final yet; the unspent budget is ${words.refunded}\n${resume}`;
   out.result({ ok: true, jobs, running, unstopped }, text);
 }

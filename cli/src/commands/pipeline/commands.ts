@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { survivingOutages } from "../../outages.ts";
 import { addConfidenceOption } from "../job/flags.ts";
-import { addCheckOptions, amount } from "../job/options.ts";
+import { addCheckOptions, compute } from "../job/options.ts";
 
 const FILE = "pipeline file in TOML (see docs/guides/pipelines.md)";
 
@@ -14,7 +14,11 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
     .command("run")
     .description("run or resume all steps, and write the results of the last one")
     .argument("<file>", FILE)
-    .option("--budget <con>", "maximum cost of all steps together, in CON (default: the file's budget, or 5)", amount)
+    .option(
+      "--budget <con>",
+      "maximum cost of all steps together, in CON, or thread-hours such as 50h (default: the file's budget, or 5 CON)",
+      compute,
+    )
     .option("--out <folder>", "folder for the results (default: as in the file)");
   addConfidenceOption(addCheckOptions(run)).action(
     act(async () => survivingOutages((await import("./run.ts")).runCommand)),

@@ -1,7 +1,8 @@
-import { roughCon } from "@conun/cli-kit";
 import type { Guarantee, PipelineStage, RunSummary } from "@conun/sdk";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Context } from "../../globals.ts";
+import { checkedText } from "../../lab/summary.ts";
+import { MARKET_WORDS, wordsFor } from "../../lab/words.ts";
 import { count } from "../../output/output.ts";
 import { loggedIn } from "../job/logs/logged.ts";
 import { readRecord, updateRecord } from "../job/record/record.ts";
@@ -20,9 +21,9 @@ export interface StepReport
 }
 
 /** Keeps a step's evidence for later commands, which do not check it again once another step has read it. */
-export async function recordEvidence({ job, summary }: PipelineStage): Promise<void> {
+export async function recordEvidence({ job, summary }: PipelineStage, words = MARKET_WORDS): Promise<void> {
   if (summary === undefined) return;
-  const texts = [evidenceText(summary), forgeriesText(summary.forgeries) ?? []];
+  const texts = [evidenceText(summary), forgeriesText(summary.forgeries, words) ?? []];
   await updateRecord(job.id, { evidence: texts.flat().join("; "), assurance: assuranceText(summary) });
 }
 
@@ -37,20 +38,25 @@ export function unconfirmedWarning(place: number, { summary }: PipelineStage): s
 }
 
 /** Prints the summary of a step. */
-export async function reportStep({ out, signal }: Context, place: number, stage: PipelineStage): Promise<StepReport> {
+export async function reportStep(context: Context, place: number, stage: PipelineStage): Promise<StepReport> {
+  const { out, signal } = context;
+  const words = wordsFor(context);
   const { job, spent, leftOut, summary } = stage;
-  await recordEvidence(stage);
+  await recordEvidence(stage, words);
   const evidence = await evidenceOf(job.id);
   // The program of an old step may have expired from storage.
   const guarantee = summary?.guarantee ?? (await job.guarantee({ signal }).catch(() => undefined));
   const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
   const step = place + 1;
-  out.note(`step ${step}: job ${job.id}, ${roughCon(spent)}${without}`);
-  out.note(
-    `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await readNames(job.client, undefined))}; ` : ""}checked: ${evidence}`,
-  );
-  const { assurance } = await readRecord(job.id);
-  if (assurance !== undefined) out.note(`step ${step}: ${assurance}`);
+  out.note(`step ${step}: job ${words.job(job.id)}, ${words.amount(spent)}${without}`);
+  if (words.isLab) {
+    out.note(`step ${step}: checked: ${summary?.forgeries.detected === 0 ? checkedText(summary) : evidence}`);
+  } else {
+    const basis = guarantee ? `${guaranteeText(guarantee, job.spec, await readNames(job.client, undefined))}; ` : "";
+    out.note(`step ${step}: ${basis}checked: ${evidence}`);
+    const { assurance } = await readRecord(job.id);
+    if (assurance !== undefined) out.note(`step ${step}: ${assurance}`);
+  }
   const logged = summary?.logged && (await loggedIn(job.id, summary));
   for (const { message } of logged ?? []) out.note(`warning: step ${step}: ${message}`);
   const counts = summary && {

@@ -1,8 +1,8 @@
-import { roughCon } from "@conun/cli-kit";
 import type { Job } from "@conun/sdk";
 import { pipelines } from "@conun/sdk/internal/node";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
+import { type Words, wordsFor } from "../../lab/words.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, table } from "../../output/output.ts";
 import { readRecord } from "../job/record/record.ts";
@@ -61,7 +61,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   const [failure] = found.filter(({ failed }) => failed.length > 0);
   const why =
     failure && `to see why a task failed: ${COMMAND} job explain ${failure.jobId} ${failure.failed[0]?.task} --replay`;
-  const lines = [found.length === 0 ? undefined : table(found, COLUMNS), ...waiting, why];
+  const lines = [found.length === 0 ? undefined : table(found, columnsIn(wordsFor(context))), ...waiting, why];
   const value = { ok: true, steps: found, waiting: waiting.length };
   out.result(value, lines.filter((line) => line !== undefined).join("\n"));
 }
@@ -81,13 +81,13 @@ async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"]
   return failed;
 }
 
-const COLUMNS: Columns<Step> = {
+const columnsIn = (words: Words): Columns<Step> => ({
   step: ({ step }) => step,
   program: ({ program }) => program,
   reads: ({ from }) => (from.length === 0 ? "inputs" : from.join(", ")),
-  job: ({ jobId }) => jobId,
+  job: ({ jobId }) => words.job(jobId),
   tasks: ({ settled, tasks }) => `${settled}/${tasks}`,
   failed: ({ failed }) => failed.length,
-  spent: ({ spent }) => roughCon(spent),
+  [words.spent]: ({ spent }) => words.amount(spent),
   checked: ({ evidence }) => evidence,
-};
+});

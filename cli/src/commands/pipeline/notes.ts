@@ -1,6 +1,8 @@
 import { duration } from "@conun/cli-kit";
 import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
-import { type Output, pairs } from "../../output/output.ts";
+import { dataText } from "../../lab/plan.ts";
+import { MARKET_WORDS, type Words } from "../../lab/words.ts";
+import { type Output, pairs, type Row } from "../../output/output.ts";
 import { type Checking, confidenceRows, timeRows } from "../job/plan/plan-lines.ts";
 import { showPreparing } from "../job/plan/preparing.ts";
 import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
@@ -16,6 +18,7 @@ export class StepNotes implements Disposable {
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
   readonly #askedForQuorum: readonly boolean[];
+  readonly #words: Words;
   readonly #warned = new Set<string>();
   readonly #preparing = new Map<number, ReturnType<typeof showPreparing>>();
 
@@ -28,7 +31,9 @@ export class StepNotes implements Disposable {
     programs: readonly LoadedProgram[],
     askedForQuorum: readonly boolean[],
     checking: readonly Checking[] = [],
+    words = MARKET_WORDS,
   ) {
+    this.#words = words;
     this.#out = out;
     this.#checking = checking;
     this.#programs = programs;
@@ -43,16 +48,21 @@ export class StepNotes implements Disposable {
     },
     onPlanned: (step, estimate) => {
       const checking = this.#checking[step];
-      const rows = [...timeRows(estimate, STAYING), ...confidenceRows({ ...estimate, ...checking })];
-      this.#out.note(pairs(rows).replace(/^/gm, prefixOf(step)));
       const { guarantee, measured } = estimate;
+      const { isLab } = this.#words;
+      // The results of a lab's containers have no challenge window.
+      const times = timeRows(estimate, STAYING).slice(0, isLab && guarantee?.kind === "pool" ? 1 : undefined);
+      const data: Row = ["data", isLab ? dataText(guarantee?.isPrivate === true) : undefined];
+      const rows = [...times, ...confidenceRows({ ...estimate, ...checking }), data];
+      this.#out.note(pairs(rows).replace(/^/gm, prefixOf(step)));
       if (measured?.segments !== undefined) {
         const every = duration(Math.max(1, measured.segments.seconds));
         this.#out.note(`${prefixOf(step)}its tasks save a checkpoint every ${every}, and run while the budget lasts`);
       }
-      if (guarantee?.kind === "pool")
-        this.#out.note(`${prefixOf(step)}${verificationText(guarantee, checking?.check)} ${guarantee.privacy}`);
-      else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
+      if (guarantee?.kind === "pool") {
+        if (!isLab)
+          this.#out.note(`${prefixOf(step)}${verificationText(guarantee, checking?.check)} ${guarantee.privacy}`);
+      } else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
         this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
       }
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
@@ -65,7 +75,8 @@ export class StepNotes implements Disposable {
       if (!this.#warned.has(line)) this.#out.note(line);
       this.#warned.add(line);
     },
-    onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),
+    onRepost: (step, repost) =>
+      this.#out.note(describeRepost(repost, this.#words).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),
   };
 
   /** A job of a step stands on the chain. */

@@ -1,18 +1,21 @@
 import type { LongRunState, PipelineProgress, Progress } from "@conun/sdk";
+import { MARKET_WORDS, type Words } from "../../lab/words.ts";
 import { type Counts, progressText, shareOf } from "../job/track/follow.ts";
 import { hasResult } from "../job/track/segments.ts";
 
 /** How far the steps of a pipeline are, some of which run at the same time. */
 export class StepsProgress {
   readonly #names: readonly string[];
+  readonly #words: Words;
   readonly #running = new Map<number, Progress>();
   readonly #long = new Map<number, LongRunState>();
   readonly #over = new Set<number>();
   readonly #finalAt = new Map<number, number>();
 
   /** @param names Of all steps. */
-  constructor(names: readonly string[]) {
+  constructor(names: readonly string[], words = MARKET_WORDS) {
     this.#names = names;
+    this.#words = words;
   }
 
   tell({ step, progress }: Pick<PipelineProgress, "step" | "progress">): void {
@@ -57,7 +60,7 @@ export class StepsProgress {
     const names = steps.map((step) => this.#names[step]).join(" and ");
     const segments = steps.reduce((sum, step) => sum + (this.#long.get(step)?.segments ?? 0), 0);
     const work = segments === 0 ? "" : `segment ${segments}, `;
-    return `${which} of ${this.#names.length}, ${names}: ${work}${progressText(added([...this.#running.values()]))}`;
+    return `${which} of ${this.#names.length}, ${names}: ${work}${progressText(added([...this.#running.values()]), this.#words)}`;
   }
 }
 

@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { roughCon } from "@conun/cli-kit";
 import { ConunError, con, exitCode, type PipelineStage } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { pipelines } from "@conun/sdk/internal/node";
@@ -7,8 +6,9 @@ import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { wordsFor } from "../../lab/words.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, count, pairs, type Row } from "../../output/output.ts";
+import { count, pairs, type Row } from "../../output/output.ts";
 import { waitingBar } from "../../output/progress.ts";
 import { argumentText } from "../../output/words.ts";
 import { folderOf } from "../job/map.ts";
@@ -48,15 +48,16 @@ export async function runCommand(
   try {
     const named = given.budget ?? pipeline.budget;
     const budget = named ?? DEFAULT_BUDGET;
-    if (named === undefined) {
-      const rest = "each step spends what it needs, and the rest is refunded";
-      out.note(`budget: at most ${conText(budget)} for all steps (override with --budget); ${rest}`);
-    }
     for (const note of inputs.notes) out.note(note);
     const target = given.out ?? pipeline.out;
     for (const { folder } of endsOf(steps, target)) if (folder !== undefined) await requireRoom(folder);
     await using conun = await connect(context, { signer: "required" });
-    const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${conText(budget)}`;
+    const words = wordsFor(context);
+    if (named === undefined) {
+      const rest = `each step uses what it needs, and the rest is ${words.refunded}`;
+      out.note(`budget: at most ${words.exact(budget)} for all steps (override with --budget); ${rest}`);
+    }
+    const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${words.exact(budget)}`;
     const quorumSteps = steps.flatMap(({ resolver }, step) => (resolver === "votes" ? [step + 1] : []));
     if (quorumSteps.length > 0) {
       out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
@@ -89,7 +90,7 @@ export async function runCommand(
       reports.push(await reportStep(context, step, stage));
     const all = sum(reports.map(({ spent }) => spent));
     const missed = reports.reduce((total, { leftOut }) => total + leftOut, 0);
-    if (stages.size > 1) out.note(`all steps: ${roughCon(all)}`);
+    if (stages.size > 1) out.note(`all steps: ${words.amount(all)}`);
     await writeEnds(context, conun, pipeline, stages, {
       ...given,
       out: target,
@@ -143,12 +144,13 @@ async function runSteps(
   }: Checking & { readonly path: string; readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
+  const words = wordsFor(context);
   const programs = loaded.map(({ program }) => program);
   const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
   const checking = steps.map((step) => ({ check, confidence: confidence ?? step.confidence }));
-  using notes = new StepNotes(context.out, programs, askedForQuorum, checking);
+  using notes = new StepNotes(context.out, programs, askedForQuorum, checking, words);
   const stages = new Map<number, PipelineStage>();
-  const progress = new StepsProgress(names);
+  const progress = new StepsProgress(names, words);
   const bar = waitingBar(context.out, () => progress.isEndNamed);
   const questions = new AgainQuestions(context, names, budget);
   const warn = runNotes(context, conun.client);
@@ -187,7 +189,7 @@ async function runSteps(
           );
         if (event.type === "retry")
           context.out.note(
-            `step ${step + 1}: ${count(event.tasks.length, "unfinished task")} posted again as job ${id}`,
+            `step ${step + 1}: ${count(event.tasks.length, "unfinished task")} posted again as job ${words.job(id)}`,
           );
         if (event.type === "queued" && event.reason !== undefined)
           context.out.note(`step ${step + 1} is waiting: ${event.reason}`, "status");
@@ -285,8 +287,10 @@ async function writeEnds(
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
-  const unbilled = ({ rows }: Collected) => rows.filter(([name]) => !["spent", "cost", "refunded"].includes(name));
-  const bill: Row = ["spent", `${roughCon(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
+  const unbilled = ({ rows }: Collected) =>
+    rows.filter(([name]) => !["spent", "used", "cost", "refunded"].includes(name));
+  const words = wordsFor(context);
+  const bill: Row = [words.spent, `${words.amount(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
   if (only !== undefined && ends.length === 1) {
     context.out.result({ ...only.value, ok, steps: reports, totalSpent: spent }, pairs([...unbilled(only), bill]));
   } else {

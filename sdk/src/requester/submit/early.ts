@@ -70,7 +70,7 @@ export class TrialFollower implements JobGuard {
     });
     const cancelling = ended.catch((reason: unknown) => {
       this.#refusal = job.cancel({ maxFeePerGas }).then(
-        () => refusal(reason, job.id, "was cancelled; batches that workers had claimed are still paid"),
+        () => refusal(reason, job.id, "was cancelled; batches that workers had claimed still use its budget"),
         (error: unknown) => refusal(reason, job.id, `could not be cancelled: ${describeError(error).message}`),
       );
       return this.#refusal;

@@ -122,7 +122,7 @@ export async function agreeOnBudget(
       warn(describeSlowness(measured));
     },
     onTopUpError: (error) => warn(topUpFailure(error)),
-    onCheckpointsRefused: (error) => warn(describeNoCheckpoints(error)),
+    onCheckpointsRefused: (error) => warn(describeNoCheckpoints(error, words)),
   } satisfies Partial<Agreed>;
   const money = () => [ratesOf(client.chainId, client.money), readerOf(context)] as const;
   const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string => shortPlan(plan, budget, ...money());

@@ -71,8 +71,8 @@ export async function describeEstimate(
   const names = await readNames(client, undefined);
   const trusted = poolPlan(estimate, names, spec.budget, price.rates, reader);
   const warnings = [...warningsOf(estimate, client), ...(estimate.notices ?? []).map(({ message }) => message)];
-  if (wordsFor(context).isLab && (trusted !== undefined || long === undefined))
-    return [labPlan(estimate, names), ...warnings].join("\n\n");
+  if (wordsFor(context).isLab)
+    return [(trusted === undefined && long) || labPlan(estimate, names), ...warnings].join("\n\n");
   if (trusted !== undefined) return [trusted, ...warnings].join("\n\n");
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],

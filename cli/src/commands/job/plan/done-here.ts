@@ -30,6 +30,6 @@ export function doneHere({ tasks, measured }: Pick<Estimate, "tasks" | "measured
 export function doneHereText({ tasks, measured }: Pick<Estimate, "tasks" | "measured">, isAsked: boolean): string {
   const [what, it] = tasks === 1 ? ["The task was", "the result"] : [`All ${tasks} tasks were`, "the results"];
   const took = duration(Math.max(1, (measured?.seconds ?? 0) * tasks));
-  const choice = isAsked ? `answer no to keep ${it} at no cost` : "workers will be paid to compute the same";
-  return `${what} already computed locally in ${took} to estimate the price: ${choice}.`;
+  const choice = isAsked ? `answer no to keep ${it} at no cost` : "workers will compute the same, from the budget";
+  return `${what} already computed locally in ${took} for the estimate: ${choice}.`;
 }

@@ -1,12 +1,14 @@
 import { coinName, duration, roughAmount } from "@conun/cli-kit";
-import { type Estimate, expectedWindow } from "@conun/sdk";
+import { type Estimate, expectedWindow, isPrivate } from "@conun/sdk";
 import { isConfirmable, max } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { PRICED_STEPS, ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
+import { dataText } from "../../../lab/plan.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { aboutCon, describeRates, withWorth } from "../../../output/money.ts";
-import { mibText, pairs } from "../../../output/output.ts";
+import { mibText, pairs, type Row } from "../../../output/output.ts";
 import type { JobOptions } from "../options.ts";
 import { type Checking, describeGuarantee, readerOf } from "./plan-lines.ts";
 
@@ -45,17 +47,32 @@ export async function longPlan(
   const relay = isRelayed
     ? "the storage service continues the tasks while this machine is off, and could forge results together with workers"
     : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
+  const head: Row[] = [
+    [
+      "tasks",
+      `${tasks.toLocaleString("en")}; a task takes more than ${duration(Math.max(1, Math.floor(measured.seconds)))}`,
+    ],
+    ["checkpoints", `every ${duration(Math.max(1, seconds))}; the first has ${mibText(checkpointBytes)}`],
+  ];
+  const words = wordsFor(context);
+  if (words.isLab) {
+    const second =
+      "a second machine confirms each segment, which doubles the time used; --sample-segments turns this off";
+    return pairs([
+      ...head,
+      ["quota", `up to ${words.estimate(budget)}; only the time used counts`],
+      ["checks", confirms ? second : `segments are not confirmed by a second machine${why}`],
+      ["relay", isRelayed ? "the lab's server continues the tasks while this machine is off" : relay],
+      ["data", dataText(isPrivate(spec))],
+    ]);
+  }
   const later = mayRelay === false ? "" : "; without --no-relay, also a relay that the storage service offers later";
   const holder = isRelayed
     ? "the storage service, which gets the key to the budget and the gas, and could take them; --no-relay keeps them with you"
     : `you, in an account that is derived from your wallet${later}`;
   const gas = await conun.longRunGas(spec, budget, context);
   return pairs([
-    [
-      "tasks",
-      `${tasks.toLocaleString("en")}; a task takes more than ${duration(Math.max(1, Math.floor(measured.seconds)))}`,
-    ],
-    ["checkpoints", `every ${duration(Math.max(1, seconds))}; the first has ${mibText(checkpointBytes)}`],
+    ...head,
     ["cost", `not known yet: ${withWorth(perHour, rates, reader)} per hour of a task; ${describeRates(rates, reader)}`],
     ["budget", `at most ${aboutCon(budget)}${bought}; the unspent part is refunded`],
     [

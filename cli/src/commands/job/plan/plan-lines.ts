@@ -45,7 +45,7 @@ export function shortPlan(
 /** What `--confidence` costs. How many workers will take part is not known yet. */
 export function confidenceRows(plan: Plan & Checking): Row[] {
   const work = confidenceWork(plan);
-  return work === undefined ? [] : [["checks", `${work}; that costs no CON`]];
+  return work === undefined ? [] : [["checks", `${work}; that uses none of the budget`]];
 }
 
 export function confidenceWork({ spec, measured, confidence }: Plan & Checking): string | undefined {

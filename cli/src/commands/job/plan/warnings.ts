@@ -1,10 +1,11 @@
-import { duration, roughCon } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit";
 import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
 import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
+import { MARKET_WORDS } from "../../../lab/words.ts";
 import { quoted, wordsOf } from "../../../output/words.ts";
 import { adviceOn } from "../../program/advice.ts";
 import { outcome } from "../results/results.ts";
@@ -45,10 +46,13 @@ export function describeFailures(measured: Measurement | undefined): string | un
 }
 
 /** Why long tasks get no checkpoints, and what follows from that. */
-export function describeNoCheckpoints({ code, message, details: { needed } }: ConunError): string {
+export function describeNoCheckpoints(
+  { code, message, details: { needed } }: ConunError,
+  words = MARKET_WORDS,
+): string {
   const why =
     code === "BUDGET_TOO_SMALL" && typeof needed === "bigint"
-      ? `checkpoints need a budget of ${roughCon(needed, "up")}; raise --budget, or shorten the segments with --segment-seconds`
+      ? `checkpoints need a budget of ${words.amount(needed, "up")}; raise --budget, or shorten the segments with --segment-seconds`
       : message;
   return `the tasks run without checkpoints, so one is first run to its end here, within 2^40 steps: ${why}`;
 }
@@ -60,7 +64,7 @@ export function describeEmptiness(measured: Measurement | undefined): string | u
   if (!results.some((result) => outcome(result) === "ok")) return undefined;
   const which = results.length === 1 ? "the task that was" : `all ${results.length} tasks that were`;
   const how = "a program reads standard input, and prints its result or writes files to /out";
-  return `${which} run locally wrote nothing, and empty results are paid too; ${how}`;
+  return `${which} run locally wrote nothing, and empty results use the budget too; ${how}`;
 }
 
 /** That tasks which were run here all gave the same output, as replicates do that are seeded from the clock. */
@@ -94,7 +98,7 @@ export function requireAble(measured: Measurement | undefined, isUnseen: boolean
   if (advice === undefined && !NO_SCRIPT.test(words)) {
     if (!isUnseen) return;
     const hint =
-      "Fix the program or its inputs. If these failures are expected, add --allow-failures; failed tasks are paid too.";
+      "Fix the program or its inputs. If these failures are expected, add --allow-failures; failed tasks use the budget too.";
     const message = `${lead}: every task that was tried locally failed; ${describeFailures(measured)}`;
     throw cliError("PROGRAM_FAILED", message, { hint, details });
   }

@@ -16,7 +16,7 @@ import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { labRunRows } from "../../../lab/summary.ts";
+import { labRunRows, labUncheckedRows } from "../../../lab/summary.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { pairs, type Row } from "../../../output/output.ts";
@@ -222,17 +222,18 @@ export async function writeResults(
     ...(run === undefined ? [assuranceRow(summary, reused)] : runRows(job.id, run, dishonest.length > 0, reused)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
-  const labRows = (checked: RunSummary): Row[] => [
-    ...labRunRows(job.id, checked, dishonest.length > 0),
-    ...(windowEnd === undefined || isTrusted ? [] : [finalBy(windowEnd)]),
-  ];
+  const labRows = (): Row[] => {
+    if (run === undefined) return labUncheckedRows(job.id, windowEnd);
+    const final = windowEnd === undefined || isTrusted ? [] : [finalBy(windowEnd)];
+    return [...labRunRows(job.id, run, dishonest.length > 0), ...final];
+  };
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ["by sample", sampleList.text],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
     ...logged.map(({ message }): Row => ["warning", message]),
-    ...(words.isLab && run !== undefined ? labRows(run) : marketRows()),
+    ...(words.isLab ? labRows() : marketRows()),
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, folder.hasLogs, words);
@@ -268,7 +269,7 @@ export async function settleOne(
     return showRun(screen, conun, job, { write, waits: true, streams: context.out.format !== "json" }, options);
   });
   await forgetJob(job.id);
-  const forgeries = forgeriesText(received.forgeries);
+  const forgeries = forgeriesText(received.forgeries, wordsFor(context));
   if (forgeries !== undefined) context.out.note(`warning: ${forgeries}`);
   if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
   if (!isShown) {

@@ -1,5 +1,6 @@
 import { roughCon } from "@conun/cli-kit";
 import { type Job, NOBODY, type RunSummary } from "@conun/sdk";
+import { MARKET_WORDS } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { count, type Row, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
@@ -42,11 +43,14 @@ function elapsedText(seconds: number): string {
 }
 
 /** What became of the wrong batches; undefined if there were none. */
-export function forgeriesText({ detected, refuted, accepted, open }: RunSummary["forgeries"]): string | undefined {
+export function forgeriesText(
+  { detected, refuted, accepted, open }: RunSummary["forgeries"],
+  { paid } = MARKET_WORDS,
+): string | undefined {
   const fates = [
     refuted > 0 && `${refuted} refuted`,
-    accepted > 0 && `${accepted} paid although wrong`,
-    open > 0 && `${open} not refuted, and will be paid unless challenged in time`,
+    accepted > 0 && `${accepted} ${paid} although wrong`,
+    open > 0 && `${open} not refuted, and will be ${paid} unless challenged in time`,
   ].filter((fate) => fate !== false);
   return detected === 0 ? undefined : [count(detected, "wrong batch", "wrong batches"), ...fates].join("; ");
 }
@@ -87,9 +91,9 @@ export function assuranceRow(run: RunSummary, reused: number): Row {
 }
 
 /** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
-export function runRows(jobId: string, run: RunSummary, foundEarlier = false, reused = 0): Row[] {
+export function runRows(jobId: string, run: RunSummary, foundEarlier = false, reused = 0, words = MARKET_WORDS): Row[] {
   const { checked, forgeries, settled, cost, unfinished } = run;
-  const found = forgeriesText(forgeries);
+  const found = forgeriesText(forgeries, words);
   const { corrected, liars } = checked;
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [

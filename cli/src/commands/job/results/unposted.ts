@@ -1,6 +1,7 @@
 /** Ends a map that posts nothing, because each result is reused or was computed on this machine. */
 import type { Client } from "@conun/sdk";
 import type { Context } from "../../../globals.ts";
+import { wordsFor } from "../../../lab/words.ts";
 import { pairs } from "../../../output/output.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { NOT_POSTED, type OwnResult, ownName } from "../plan/done-here.ts";
@@ -32,6 +33,7 @@ export async function writeUnposted(
   { plan, inputs, options, remember }: Unposted,
 ): Promise<void> {
   const { signal } = context;
+  const words = wordsFor(context);
   const { state, earlier } = plan ?? {};
   const tasks = inputs.count;
   if (context.dryRun) {
@@ -73,12 +75,12 @@ export async function writeUnposted(
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
       ["by sample", bySample],
       ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
-      ...failed.map((one) => failureRow(one)),
+      ...failed.map((one) => failureRow(one, words)),
       ["final by", windowEnd === undefined ? undefined : clockText(settledBy(client, windowEnd))],
     ]),
   );
   if (missing > 0) throw missingOthers(out, missing);
-  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {}, folder.hasLogs);
+  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {}, folder.hasLogs, words);
 }
 
 /** The folder's latest run, if it was for the same tasks and all their results are in place. */

@@ -78,7 +78,7 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
   context.out.result(
     { ...value, run: segmentsValue(run, segments) },
-    `${heading}${pairs(segmentRows(run, segments))}\n\nThe first segments:\n${text}`,
+    `${heading}${pairs(segmentRows(run, segments, wordsFor(context)))}\n\nThe first segments:\n${text}`,
   );
 }
 

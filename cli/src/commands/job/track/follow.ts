@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { duration, roughCon } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit";
 import type { CheckProgress, Job, LongRunState, Progress, TaskResult, WrongResult } from "@conun/sdk";
 import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
 import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, isProvable } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
-import { wordsFor } from "../../../lab/words.ts";
+import { MARKET_WORDS, wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { outageNotes } from "../../../outages.ts";
 import { count, mibText } from "../../../output/output.ts";
@@ -199,7 +199,7 @@ export class JobScreen implements Disposable {
       const long = this.#segments.state;
       if (long === undefined) return;
       const share = long.tasks.filter(({ status }) => status === "ended").length / long.tasks.length;
-      this.#bar.tell(share, segmentsText(long) + queued, this.#isMinor(share));
+      this.#bar.tell(share, segmentsText(long, wordsFor(this.context)) + queued, this.#isMinor(share));
       return;
     }
     const { tasks, settled, refunded } = progress;
@@ -291,13 +291,13 @@ export const shareOf = ({ settled, refunded, tasks }: Progress): number => (sett
 export type Counts = Pick<Progress, "settled" | "tasks" | "revealed" | "refunded" | "spent">;
 
 /** How far a job is, in one line. Workers compute before they claim, so the chain does not tell which tasks are running. */
-export function progressText({ settled, tasks, revealed, refunded, spent }: Counts): string {
+export function progressText({ settled, tasks, revealed, refunded, spent }: Counts, words = MARKET_WORDS): string {
   const open = tasks - settled - revealed - refunded;
   return [
     `${settled + revealed}/${tasks} results in`,
     `${settled} final`,
     ...(open === 0 ? [] : [`${open} running or waiting`]),
     ...(refunded === 0 ? [] : [`${refunded} ended without a result`]),
-    `spent ${roughCon(spent)}`,
+    `${words.spent} ${words.amount(spent)}`,
   ].join(", ");
 }

@@ -14,7 +14,7 @@ import {
 import { feeCap } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { isAsTrusted } from "../../../lab/summary.ts";
-import { wordsFor } from "../../../lab/words.ts";
+import { type Words, wordsFor } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { tellChallenge } from "../../dispute/challenge.ts";
@@ -26,13 +26,15 @@ const TROUBLES = {
   checking: "results cannot be checked on this machine",
   buying: "checks that this machine cannot keep up with could not be bought from workers",
   challenging: "a challenge failed, and is retried until its window ends",
-  closing: "all results have arrived, but keep this command running to get the unspent budget back",
+  closing: "all results have arrived, but keep this command running to release the rest of the budget",
 } as const;
 
 const ownersOf = (results: readonly WrongResult[]): string[] => [...new Set(results.map(({ owner }) => owner))];
 
-function costText({ deployment }: Client, { bonds, gas }: ChallengeCost): string {
-  return `each challenge needs a refundable bond of ${formatCon(bonds)} ${coinName(deployment)} and at most ${roughAmount(gas, "up")} for gas`;
+/** Empty in a lab. @param lead What joins it to its sentence. */
+function costText(lead: string, { deployment }: Client, { bonds, gas }: ChallengeCost, words: Words): string {
+  if (words.isLab) return "";
+  return `${lead}each challenge needs a refundable bond of ${formatCon(bonds)} ${coinName(deployment)} and at most ${roughAmount(gas, "up")} for gas`;
 }
 
 /** Challenges within `--max-coins`; without it, a terminal is asked. @param alone Clears the screen for the question. */
@@ -43,7 +45,8 @@ export function challengePolicy(
   alone: (ask: () => Promise<boolean>) => Promise<boolean> = (ask) => ask(),
 ): ChallengePolicy {
   const approve: ChallengePolicy["approve"] = ({ cost, signal }) => {
-    const question = `Challenge this job's wrong results so that they are not paid? There is one challenge per batch, and ${costText(client, cost)}.`;
+    const words = wordsFor(context);
+    const question = `Challenge this job's wrong results so that they are not ${words.paid}? There is one challenge per batch${costText(", and ", client, cost, words)}.`;
     return alone(() => confirm(question, true, { signal }));
   };
   const asks = maxCoins === undefined && !context.yes && hasTerminal();
@@ -53,6 +56,7 @@ export function challengePolicy(
 /** Prints a run's warnings. A dishonest worker can have hundreds of batches, so only `--verbose` repeats them per batch. */
 export function runNotes(context: Context, client: Client): (event: RunEvent) => void {
   const { out, verbose } = context;
+  const words = wordsFor(context);
   const told = new Set<string>();
   const once = (line: string, keys: readonly string[] = [line]): void => {
     const known = told.size;
@@ -67,15 +71,13 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
         const keys = event.results.map(
           ({ jobId, owner, isMisbilled }) => `${event.type} ${jobId} ${owner} ${isMisbilled}`,
         );
-        return once(fraudText(client, event), keys);
+        return once(fraudText(client, event, words), keys);
       }
       case "challenged": {
         const { results, refuted } = event;
         if (refuted < results.length) once(`warning: a wrong result of ${workersText(results)} could not be refuted`);
-        if (refuted > 0)
-          once(
-            `Refuted ${workersText(results)}. Claim your reward with: ${COMMAND} dispute reward ${results[0]?.jobId}`,
-          );
+        const reward = words.isLab ? "" : ` Claim your reward with: ${COMMAND} dispute reward ${results[0]?.jobId}`;
+        if (refuted > 0) once(`Refuted ${workersText(results)}.${reward}`);
         return;
       }
       case "dispute": {
@@ -91,7 +93,7 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
         return out.note(event.posted.message, event.posted.purpose === "check" ? "status" : undefined);
       case "verdict":
         // A lab's summary says so.
-        if (wordsFor(context).isLab && isAsTrusted(event.verdict)) return;
+        if (words.isLab && isAsTrusted(event.verdict)) return;
         return event.verdict.outcome === "passed" || (event.verdict.isTrusted && event.verdict.outcome === "unchecked")
           ? out.note(event.verdict.message, "status")
           : out.note(`warning: ${event.verdict.message}`);
@@ -99,9 +101,10 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
         return out.note(`warning: the result of batch ${event.batch} was replaced by another worker's`);
       case "reopened":
         return out.note(
-          `Refuted batches are waiting for another worker, whose results decide who earns the reward; if you exit now, run \`${COMMAND} job get ${event.job.id}\` later to finish the job.`,
+          `Refuted batches are waiting for another worker${words.isLab ? "" : ", whose results decide who earns the reward"}; if you exit now, run \`${COMMAND} job get ${event.job.id}\` later to finish the job.`,
         );
       case "reward":
+        if (words.isLab) return;
         return tellClaims({ ...context, out: { ...out, note: (line) => once(line, ["reward"]) } }).onClaim?.(
           event.reward,
         );
@@ -119,20 +122,21 @@ function workersText(results: readonly WrongResult[]): string {
 function fraudText(
   client: Client,
   event: Extract<RunEvent, { type: "wrong" | "challenging" | "unchallenged" }>,
+  words: Words,
 ): string {
   const { results } = event;
   const [who, jobId] = [workersText(results), results[0]?.jobId];
   if (event.type === "challenging") {
-    return `Challenging the wrong batches of ${who}; ${costText(client, event.cost)}. Keep this command running until the disputes end.`;
+    return `Challenging the wrong batches of ${who}${costText("; ", client, event.cost, words)}. Keep this command running until the disputes end.`;
   }
   if (event.type === "unchallenged") {
     const { reason, cost, error } = event;
-    const limit = cost && `--max-coins does not allow it: ${costText(client, cost)}.`;
+    const limit = cost && `--max-coins does not allow it${costText(": ", client, cost, words)}.`;
     const why = reason === "unsigned" ? "This command signs nothing." : (limit ?? describeError(error).message);
     const audit = `${COMMAND} audit-job ${jobId} ${ownersOf(results)
       .map((owner) => `--worker ${owner}`)
       .join(" ")} --challenge`;
-    return `warning: wrong batches of ${who} will be paid unless challenged. ${why} To challenge before the challenge window ends: ${audit}`;
+    return `warning: wrong batches of ${who} will be ${words.paid} unless challenged. ${why} To challenge before the challenge window ends: ${audit}`;
   }
   const tasks = [...new Set(results.flatMap((one) => one.tasks))].sort((a, b) => a - b);
   const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;

@@ -136,7 +136,7 @@ export async function showRun(
         screen.complete();
         return sink.complete?.();
       case "repost":
-        return screen.note(describeRepost(event.repost));
+        return screen.note(describeRepost(event.repost, wordsFor(context)));
       case "retry":
         return forgetJob(event.job.id);
       case "dispute": {
@@ -157,9 +157,8 @@ export async function showRun(
         screen.finalAt = settledBy(client, event.windowEnd);
         const standing = { ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged };
         const isFinal = job.spec.resolver === NOBODY;
-        // In a pool, a verdict has warned of unchecked results.
-        const isPlain = wordsFor(context).isLab && !hasUnchallenged && (isFinal || event.checks.unchecked === 0);
-        const text = isPlain ? labLeavingText(standing, isFinal) : leavingText(standing);
+        // Unchallenged results have had their warning, and the summary counts unchecked ones.
+        const text = wordsFor(context).isLab ? labLeavingText(standing, isFinal) : leavingText(standing);
         if (text === undefined) return;
         const isRoutine = event.refund !== "requester" && !hasUnchallenged && event.checks.unchecked === 0;
         return screen.note(text, isRoutine ? "status" : undefined);

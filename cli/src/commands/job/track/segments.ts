@@ -1,7 +1,7 @@
 /** How the run of a job's long tasks is shown. */
-import { roughCon } from "@conun/cli-kit";
 import type { LongRun, LongRunState, LongSegment, LongTask } from "@conun/sdk";
 import { isSuspended, SegmentExit, trapName } from "@conun/vm";
+import { MARKET_WORDS, type Words } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { count, type Row, table, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
@@ -19,25 +19,19 @@ export function hasResult({ status, segments }: LongTask): boolean {
   return status === "ended" && !(leaf?.kind === "halted" && leaf.code === SegmentExit.stateTooLarge);
 }
 
-const lackText = ({ reason, needed }: NonNullable<LongRunState["shortage"]>): string =>
-  reason === "gas" ? "no gas is left" : `${roughCon(needed, "up")} more is needed`;
+function lackText({ reason, needed }: NonNullable<LongRunState["shortage"]>, words: Words): string {
+  if (reason === "gas") return words.isLab ? "the run's account is empty" : "no gas is left";
+  return `${words.amount(needed, "up")} more is needed`;
+}
 
 /** Progress and cost so far, in one line. */
-export function segmentsText({
-  tasks,
-  segments,
-  confirmed = 0,
-  steps,
-  spent,
-  left,
-  reserved,
-  shortage,
-}: LongRunState): string {
-  const held = reserved === 0n ? "" : ` (${roughCon(reserved)} of it reserved)`;
-  const money = `spent ${roughCon(spent)}, ${roughCon(left)} left${held}`;
+export function segmentsText(state: LongRunState, words = MARKET_WORDS): string {
+  const { tasks, segments, confirmed = 0, steps, spent, left, reserved, shortage } = state;
+  const held = reserved === 0n ? "" : ` (${words.amount(reserved)} of it reserved)`;
+  const money = `${words.spent} ${words.amount(spent)}, ${words.amount(left)} left${held}`;
   const waits =
     shortage &&
-    `; waiting until earlier segments are final: ${lackText(shortage)}; \`${COMMAND} job fund\` adds it now`;
+    `; waiting until earlier segments are final: ${lackText(shortage, words)}; \`${COMMAND} job fund\` adds it now`;
   const work = `${count(segments, "segment")}, ${confirmed} confirmed, ${stepsText(steps)}`;
   return `${tasks.filter(hasResult).length}/${tasks.length} results in, ${work}, ${money}${waits ?? ""}`;
 }
@@ -55,17 +49,20 @@ export function taskText(task: LongTask): string {
   return `${status === "running" ? "continues" : "waits at a checkpoint"} after ${work}`;
 }
 
-export function segmentRows({ id, account }: LongRun, state: LongRunState): Row[] {
+export function segmentRows({ id, account }: LongRun, state: LongRunState, words: Words): Row[] {
   const { status, paused, tasks, distrusted } = state;
   const fund = `\`${COMMAND} job fund ${shortId(id)} AMOUNT\` resumes it`;
   return [
-    ["run", paused === undefined ? status : `paused: ${lackText(paused)}; ${fund} until ${timeText(paused.keptUntil)}`],
-    ["progress", segmentsText(state)],
+    [
+      "run",
+      paused === undefined ? status : `paused: ${lackText(paused, words)}; ${fund} until ${timeText(paused.keptUntil)}`,
+    ],
+    ["progress", segmentsText(state, words)],
     [
       "distrusted",
       distrusted?.length ? `${distrusted.join(", ")} (refuted, outvoted, or ignored an exclusion)` : undefined,
     ],
-    ["paid from", account],
+    ["paid from", words.isLab ? undefined : account],
     ...tasks.slice(0, LISTED).map((task): Row => [`task ${task.index}`, taskText(task)]),
     ["more tasks", tasks.length > LISTED ? `${tasks.length - LISTED}; see ${COMMAND} job explain` : undefined],
   ];

@@ -30,7 +30,7 @@ export function describeShortfall(
   const isTight = spec.budget < needed + expected / 2n;
   const problems = [
     isSlow &&
-      `covers as few as ${atEnd} of ${batches} batches at once, so the job will be slow: the others wait until those are paid`,
+      `covers as few as ${atEnd} of ${batches} batches at once, so the job will be slow: the others wait until those are final`,
     isTight && "leaves little room over the estimate, so it may run out before the last task",
   ].filter((text) => text !== false);
   return problems.length === 0 ? undefined : `the budget ${problems.join("; it also ")}; ${advice}`;
