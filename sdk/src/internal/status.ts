@@ -11,7 +11,8 @@ export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
 export { Families } from "../status/families.ts";
-export { type JobReport, JobReports, type ReportedRun, type TaskTally } from "../status/job-reports.ts";
+export type { ReportedRun } from "../status/followed-jobs.ts";
+export { type JobReport, JobReports } from "../status/job-reports.ts";
 export { readStates } from "../status/job-states.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
@@ -24,6 +25,7 @@ export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../statu
 export type { Cause } from "../status/runs.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
+export type { TaskTally } from "../status/tally.ts";
 export { liveClaims, liveLeases, stageText, sumCounts, taskCounts, unclaimedInHand } from "../status/tasks.ts";
 export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";
