@@ -59,10 +59,11 @@ async function scopeOf(
   return { pools: pools.map(({ id }) => id), only: isWhole ? undefined : { requester: manager } };
 }
 
-/** A job without a name is called after its program, if it was posted from this machine. */
+/** A job without a public name has its private one or its program's, if it was posted from this machine. */
 async function withLocalName(job: QueuedJob): Promise<QueuedJob> {
-  const program = (await readRecord(job.jobId).catch(() => undefined))?.program;
-  return { ...job, name: job.name ?? (program && shortLine(program, 40)) };
+  const record = await readRecord(job.jobId).catch(() => undefined);
+  const local = record?.name ?? record?.program;
+  return { ...job, name: job.name ?? (local && shortLine(local, 40)) };
 }
 
 /** Counts the tasks that machines compute before they claim them as running. The machines' figures include a job's children. */

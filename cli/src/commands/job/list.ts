@@ -101,7 +101,8 @@ async function listed(
   const reports = names.directory && storage.length > 0 ? new JobReports(conun.client, storage) : undefined;
   return Promise.all(
     jobs.map(async (job, index) => {
-      const name = (await readRecord(job.id).catch(unknown))?.program;
+      const record = await readRecord(job.id).catch(unknown);
+      const name = record?.program;
       const posted = attached[index];
       const found = await posted?.guarantee({ signal }).catch(unknown);
       const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec, names) };
@@ -115,7 +116,7 @@ async function listed(
         return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
       };
       const known = { ...job, ...relations?.get(job.id), user: names.user(job.requester), program, guarantee };
-      const title = job.name ?? (posted && (await titles.nameOf(postingOf(posted))));
+      const title = job.name ?? (posted && (await titles.nameOf(postingOf(posted)))) ?? record?.name;
       const row: ListedJob = { ...known, name: title, state: undefined, ...(await standing().catch(unknown)) };
       const isStopped = row.state === "waiting" && posted !== undefined && names.isStopped(posted);
       if (isStopped) return { ...row, state: "cancelled" };

@@ -30,7 +30,7 @@ import { longPlan } from "./plan/long-plan.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
 import { hasRecord } from "./record/folder-record.ts";
-import { programName } from "./record/program-name.ts";
+import { namesOf } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
@@ -93,7 +93,7 @@ export async function mapCommand(
       const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
       const names = plan === undefined && { names: inputs.files };
       const samples = await sampleNames(inputs);
-      await updateRecord(id, { program: programName(program, options), inputs: source, samples, ...names });
+      await updateRecord(id, { ...namesOf(program, options), inputs: source, samples, ...names });
       if (options.join !== undefined) await rememberTable(id, options.join, inputs.rows);
     };
     const takeOwn = (results: readonly OwnResult[]): Promise<void> =>
@@ -193,7 +193,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   });
   if (job === undefined) return;
   context.out.note(`job ${wordsFor(context).job(job.id)}`);
-  await updateRecord(job.id, { program: programName(program, options) });
+  await updateRecord(job.id, namesOf(program, options));
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const summary = await settleOne(context, conun, job, options, show);
   const { result, settled, guarantee, verdicts, checked, assurance, audits } = summary;

@@ -84,6 +84,7 @@ export async function retryCommand(
     context.out.note(`job ${wordsFor(context).job(again.id)}`);
     await updateRecord(again.id, {
       program: mended === undefined ? record.program : programName(mended, asked),
+      name,
       programIdentity:
         mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, chosen),
     });

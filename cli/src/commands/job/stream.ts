@@ -20,7 +20,7 @@ import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
-import { programName } from "./record/program-name.ts";
+import { namesOf } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
@@ -103,7 +103,7 @@ export async function streamCommand(given: Context, program: string, options: St
       undefined;
     const announce = async (): Promise<void> => {
       // The reader may end this command as soon as it has the id.
-      await updateRecord(job.id, { program: programName(program, options), imports }).finally(() =>
+      await updateRecord(job.id, { ...namesOf(program, options), imports }).finally(() =>
         tell(context, { event: "posted", jobId: job.id, guarantee, pool, trusted, appends: link && true }),
       );
       await forgetCheckpoint(inputs, program);

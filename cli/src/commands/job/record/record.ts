@@ -20,6 +20,8 @@ const STALE_MS = 30_000;
 export interface JobRecord extends RunRecord {
   /** The program's name: the chain has only its id. */
   readonly program?: string | undefined;
+  /** The name that was given to it. That of a private job is encrypted everywhere else. */
+  readonly name?: string | undefined;
   /** The files that a streamed script imports from its folder. A reader may import them to decode the results. */
   readonly imports?: readonly string[] | undefined;
   /** The input files, in task order. */
@@ -76,6 +78,7 @@ const strings = z.array(z.string());
 const schema = z
   .looseObject({
     program: z.string(),
+    name: z.string(),
     imports: strings,
     names: strings,
     samples: strings,

@@ -10,7 +10,7 @@ import { jobProgram, withAskedResources } from "../containers/program.ts";
 import { checkedOptions } from "../containers/settings.ts";
 import { stageInputs } from "../inputs/stage.ts";
 import { withInputs } from "../inputs/with-inputs.ts";
-import { programName } from "../record/program-name.ts";
+import { namesOf } from "../record/program-name.ts";
 import { updateRecord } from "../record/record.ts";
 import { forgetCheckpoint } from "../submit/checkpoint.ts";
 import { type JobOrder, postJob } from "../submit/post.ts";
@@ -36,7 +36,7 @@ export class Poster {
     const checked = await checkedOptions(context, program, given, { pool: pool !== undefined });
     const isTrusted = pool !== undefined && (await readNames(client, signal)).isTrusted(pool.id);
     const options = { ...checked, wait: false, ...(isTrusted && { inStream: this.#stream }) };
-    const onSending = (jobId: string): Promise<void> => updateRecord(jobId, { program: programName(program, options) });
+    const onSending = (jobId: string): Promise<void> => updateRecord(jobId, namesOf(program, options));
     return withInputs(context, program, options, async (inputs, bar) => {
       if (inputs.count !== 1) throw cliError("USAGE", "A request must have exactly one task.");
       const loaded = await this.#load(context, program, options);
