@@ -107,7 +107,7 @@ function Footer(): JSX.Element {
       {age < OLD ? null : <span>{t.asOf(relativeTime(time, now.value, language.value))}</span>}
       {isLab() ? null : <a href={href("/about")}>{t.about}</a>}
       {isLab() ? null : <a href={href("/disputes")}>{t.disputes}</a>}
-      {known.state === "ready" ? (
+      {known.state === "ready" && (!isLab() || known.networks.length > 1) ? (
         <label>
           {t.network}{" "}
           <select value={known.chosen.id} onChange={(event) => chooseNetwork(event.currentTarget.value)}>

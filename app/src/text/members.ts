@@ -2,15 +2,15 @@ import { texts } from "./language.ts";
 
 export const memberWords = texts({
   en: {
-    lead: "Validators run this network: each one produces blocks and stores job files. Each validator reports its own status.",
+    lead: "Validators run this network: each one records jobs and stores their files. Each validator reports its own status.",
     none: "This network has no validators of its own: it runs on an existing chain.",
     map: "The validators on a world map. The table below has the same information.",
     credit: "Made with Natural Earth",
     atWork: (working: number, members: number, needed: number) =>
-      `Active: ${working} of ${members}. New blocks need ${needed}.`,
-    mayFail: (count: number) => `${count} can fail without halting the chain.`,
-    noneMayFail: "One failure would halt the chain.",
-    tooFew: "From what this browser can see, the chain is halted until more validators are back. Nothing is lost.",
+      `Active: ${working} of ${members}. The network needs ${needed}.`,
+    mayFail: (count: number) => `${count} can fail without halting it.`,
+    noneMayFail: "One failure would halt it.",
+    tooFew: "From what this browser can see, the network is halted until more validators are back. Nothing is lost.",
     name: "Validator",
     country: "Country",
     state: "Status",
@@ -30,15 +30,15 @@ export const memberWords = texts({
     outOfReach: "Its address does not use HTTPS, so this page cannot check it. It may be healthy.",
   },
   ko: {
-    lead: "이 네트워크를 운영하는 구성원입니다. 각자 체인을 돌리고 작업 파일을 보관합니다. 상태는 구성원이 스스로 알린 것입니다.",
+    lead: "이 네트워크를 운영하는 구성원입니다. 각자 작업을 기록하고 그 파일을 보관합니다. 상태는 구성원이 스스로 알린 것입니다.",
     none: "이 네트워크에는 구성원이 없습니다. 다른 이들이 운영하는 체인 위에 있습니다.",
     map: "세계 지도에 표시한 구성원입니다. 아래 표에 같은 내용이 있습니다.",
     credit: "지도: Natural Earth",
     atWork: (working: number, members: number, needed: number) =>
-      `${members}곳 중 ${working}곳이 가동 중이며, 새 블록에는 ${needed}곳이 필요합니다.`,
+      `${members}곳 중 ${working}곳이 가동 중이며, 네트워크 운영에는 ${needed}곳이 필요합니다.`,
     mayFail: (count: number) => `${count}곳이 더 멈춰도 괜찮습니다.`,
     noneMayFail: "한 곳도 멈추면 안 됩니다.",
-    tooFew: "이 브라우저에서 보기에는 구성원이 더 돌아올 때까지 체인이 멈춰 있습니다. 잃어버린 것은 없습니다.",
+    tooFew: "이 브라우저에서 보기에는 구성원이 더 돌아올 때까지 네트워크가 멈춰 있습니다. 잃어버린 것은 없습니다.",
     name: "구성원",
     country: "국가",
     state: "상태",

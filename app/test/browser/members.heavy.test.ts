@@ -24,7 +24,7 @@ describeWithEngines("the web app on a network of one's own", () => {
     stack.defer(() => page.context().close());
 
     await page.getByRole("link", { name: "Validators" }).click();
-    await page.getByText("Active: 2 of 2. New blocks need 2. One failure would halt the chain.").waitFor();
+    await page.getByText("Active: 2 of 2. The network needs 2. One failure would halt it.").waitFor();
     for (const country of ["South Korea", "Singapore"]) await rowOf(page, country).getByText(USED).waitFor();
     expect(await page.locator(".world .member-shape").count()).to.equal(2);
     expect(await barriers(page)).to.deep.equal([]);
@@ -49,7 +49,7 @@ describeWithEngines("the web app on a network of one's own", () => {
     await rowOf(page, "South Korea").getByText(USED).waitFor();
     await first?.stop();
     await rowOf(page, "South Korea").getByText("Not responding").waitFor();
-    await page.getByText("the chain is halted").waitFor();
+    await page.getByText("the network is halted").waitFor();
     await rowOf(page, "Singapore").getByText(USED).waitFor();
     expect(await page.locator(".world [data-state=silent]").count()).to.equal(1);
     expect(await rowOf(page, "South Korea").getByText(USED).count()).to.equal(0);
