@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { causesOf, rangesText, standingOf, tasksToRetry, timelineOfRuns } from "../src/core/lab-job.ts";
-import { RunLogs } from "../src/core/logs.ts";
+import { causesOf, isInstant, rangesText, standingOf, tasksToRetry, timelineOfRuns } from "../src/core/lab-job.ts";
+import { RunLogs, replayCommand } from "../src/core/logs.ts";
 
 const run = (task, state, more = {}) => ({ task, state, counts: true, operator: "0xA", ...more });
 
@@ -45,6 +45,21 @@ describe("a job on a closed network", () => {
       ["0xa", "failed 0-4", "released 6-8"],
       ["0xb", "running 9-15"],
     ]);
+  });
+
+  it("knows only the moment of a task that was computed before it was claimed", () => {
+    const times = [
+      { startedAt: 5, endedAt: 5 },
+      { startedAt: 5, endedAt: 5, seconds: 0.1 },
+      { startedAt: 4, endedAt: 5 },
+      {},
+    ];
+    expect(times.map(isInstant)).to.eql([true, false, false, false]);
+  });
+
+  it("names the chosen task in the command that replays it", () => {
+    const commands = [7, undefined].map((task) => replayCommand(`0x${"ab".repeat(32)}`, task));
+    expect(commands).to.eql(["conun job explain 0xabababab 7 --replay", "conun job explain 0xabababab TASK --replay"]);
   });
 
   it("takes a run without an end as interrupted once a later one has finished its task", () => {

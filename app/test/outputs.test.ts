@@ -24,6 +24,22 @@ describe("what a task gave, as its page shows it", () => {
     expect(contentOf(new Uint8Array([1, 2, 3, 0xff])).kind).to.equal("data");
   });
 
+  it("shows a Python function's value or traceback without its wrapping, and leaves other lists alone", () => {
+    const printed = (text, code) => outputOf({ kind: "halted", code, output: encode(text) }).printed.text;
+    const marked = (answer) => `conun-result ${answer.length} ~3\n${answer}abc[]`;
+    expect(printed(marked('[12345678901234567891,null,""]'), 0)).to.equal("12345678901234567891");
+    const raised = '[["tuple","builtins","KeyError"],"in fit\\nKeyError: 1",""]';
+    for (const output of [raised, marked(raised)]) expect(printed(output, 1)).to.equal("in fit\nKeyError: 1");
+    for (const [other, code] of [
+      ['[5,null,""]', 0],
+      [raised, 0],
+      ['["a","b","c"]', 1],
+      ["conun-result 9\n[", 1],
+    ]) {
+      expect(printed(other, code)).to.equal(other);
+    }
+  });
+
   it("reads CSV with quotes, TSV, and JSON lines", () => {
     expect(tableOf('name,size\r\n"a, ""b""\nc",1\r\nd,2\r\n')).to.deep.equal({
       columns: ["name", "size"],

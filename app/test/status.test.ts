@@ -5,15 +5,15 @@ import { KEPT, RunLogs } from "../src/core/logs.ts";
 import { hoursText, monthsUpTo, totalsOf, usageRows } from "../src/core/status.ts";
 
 describe("a closed network's first page", () => {
-  it("counts checks among the tasks, and threads only where their use is reported", () => {
-    const machine = (state, used, total) => ({ state, threads: { used, total } });
+  it("counts the tasks that machines hold, checks among those that wait, and threads only where their use is reported", () => {
+    const machine = (state, used, total, running = []) => ({ state, threads: { used, total }, running });
     const machines = [
-      machine("busy", 3, 4),
+      machine("busy", 3, 4, [{ tasks: 2 }, { tasks: 1 }]),
       machine("idle", 0, 8),
       machine("online", undefined, 2),
       machine("off", 1, 9),
     ];
-    const job = { tasks: { running: 2, waiting: 5 }, children: [{ tasks: { running: 1, waiting: 1 } }] };
+    const job = { tasks: { running: 200, waiting: 5 }, children: [{ tasks: { running: 1, waiting: 1 } }] };
     const totals = totalsOf({ machines, queue: [{ jobs: [job] }] });
     expect(totals).to.deep.equal({ online: 3, usedThreads: 3, threads: 12, running: 3, waiting: 6 });
   });

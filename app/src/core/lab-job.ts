@@ -42,6 +42,10 @@ export function rangesText(tasks: readonly number[], most: number): string {
   return [...ranges, ...(firsts.length > most ? ["…"] : [])].join(", ");
 }
 
+/** Whether only the moment of a run's result is known. Machines compute short WebAssembly tasks before they claim them. */
+export const isInstant = ({ seconds, startedAt, endedAt }: ReportedRun): boolean =>
+  seconds === undefined && endedAt !== undefined && startedAt === endedAt;
+
 const BAR_OF: Readonly<Record<ReportedRun["state"], BarKind>> = {
   succeeded: "computed",
   running: "running",

@@ -22,6 +22,10 @@ export const KEPT = { runs: 100, lines: 1_000, characters: 100_000 } as const;
 export const hasFailed = ({ end }: RunLog): boolean =>
   !end?.isDiscarded && (end?.exceeded !== undefined || (end?.exitCode ?? 0) !== 0);
 
+/** The command that shows the standard error of a WebAssembly task. */
+export const replayCommand = (job: string, task: number | undefined): string =>
+  `conun job explain ${job.slice(0, 10)} ${task ?? "TASK"} --replay`;
+
 const rankOf = (run: RunLog): number => (hasFailed(run) ? 0 : run.end === undefined && !run.isSuperseded ? 1 : 2);
 
 function append(run: RunLog, line: string | number): void {

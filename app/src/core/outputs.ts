@@ -4,6 +4,7 @@ import { parseInputRegion } from "@conun/vm";
 import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { bytes as sizeText } from "./format.ts";
+import { pythonAnswerOf } from "./python-answer.ts";
 import { readTable, type Table } from "./table.ts";
 
 /** What some bytes are to somebody who looks at them. */
@@ -116,12 +117,14 @@ const shown = (file: Uint8Array | { readonly size: number }): Content =>
 export function outputOf(result: Ended, region?: Uint8Array): Output {
   const { index: task, kind, code, trap, steps, final: isFinal, output: bytes } = result;
   const { stdout, files } = result.stored ?? splitOutput(bytes);
+  const answer = "size" in stdout ? undefined : pythonAnswerOf(stdout, kind === "trapped" || code !== 0);
+  const printed = answer === undefined ? stdout : new TextEncoder().encode(answer);
   return {
     ...{ task, code, trap, steps, isFinal, bytes },
     asked: (region && inputOf(region)?.slice(0, MOST_ASKED)) || undefined,
     ending: kind === "trapped" ? "trap" : code === 0 ? "well" : "code",
     ...(result.stored && { isStored: true }),
-    printed: ("size" in stdout ? stdout.size : stdout.length) === 0 ? undefined : shown(stdout),
+    printed: ("size" in printed ? printed.size : printed.length) === 0 ? undefined : shown(printed),
     files: [...files].map(([path, content]) => ({ path: printableName(path), content: shown(content) })),
   };
 }

@@ -18,7 +18,8 @@ export function totalsOf(status: NetworkStatus): Totals {
     online: online.length,
     usedThreads: sum(reported.map(({ used = 0 }) => used)),
     threads: sum(reported.map(({ total }) => total)),
-    running: sum(tasks.map(({ running }) => running)),
+    // The queue also counts computed tasks as running until their results are recorded.
+    running: sum(status.machines.flatMap(({ running }) => running.map((held) => held.tasks))),
     waiting: sum(tasks.map(({ waiting }) => waiting)),
   };
 }

@@ -1,9 +1,10 @@
-import type { JobId } from "@conun/sdk";
+import type { JobId, TaskResult } from "@conun/sdk";
 import { type JobReport, JobReports, type ReportedRun } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
 import { useState } from "preact/hooks";
 import { isUnderWay } from "../core/lab-job.ts";
 import { RunLogs } from "../core/logs.ts";
+import { pythonAnswerOf } from "../core/python-answer.ts";
 import { chainClient } from "./client.ts";
 import { jobHandle } from "./job-handle.ts";
 import { releaseRetry } from "./lab-key.ts";
@@ -12,6 +13,8 @@ import { type Query, useQuery } from "./query.ts";
 
 const EVERY_MS = { moving: 3_000, still: 9_000 } as const;
 const LAST_LINES = 8;
+
+const endOf = (lines: readonly string[]): string => lines.slice(-LAST_LINES).join("\n");
 
 const readers = new WeakMap<object, JobReports>();
 
@@ -69,20 +72,29 @@ export function useViewer(): Viewer | undefined {
   return useQuery("viewer", read).known.value.data;
 }
 
-/** The last lines that a failed container task wrote to standard error. Its result has them too, where no log is kept. */
-export function useLogEnd({ jobId, taskInJob: task, operator, endedAt }: ReportedRun): Query<string> {
+/**
+ * The last lines that a failed task wrote to standard error. A container's result has them too, where no log is kept.
+ * Of a WebAssembly task, only a Python function's traceback is known; otherwise the answer is null.
+ */
+export function useLogEnd({ jobId, taskInJob: task, operator, endedAt }: ReportedRun): Query<string | null> {
   return useQuery(`log end ${jobId} ${task} ${endedAt}`, async (signal) => {
     const job = await jobHandle(jobId);
-    if ((await job.traits({ signal })).isDeterministic) return "";
+    const readResult = async (): Promise<TaskResult | undefined> => {
+      const results = await job.resultsOf(BigInt(Math.floor(task / job.spec.batchSize)), { stream: true, signal });
+      return results?.find(({ index }) => index === task);
+    };
+    if ((await job.traits({ signal })).isDeterministic) {
+      const result = await readResult();
+      const traceback = result && pythonAnswerOf(result.output, true);
+      return traceback === undefined ? null : endOf(traceback.split("\n"));
+    }
     const logs = new RunLogs();
     for await (const entry of job.logs({ task, signal })) {
       if (entry.jobId === jobId && entry.operator.toLowerCase() === operator.toLowerCase()) logs.add(entry);
     }
     const [run] = logs.runs;
-    const batch = BigInt(Math.floor(task / job.spec.batchSize));
-    const results = run === undefined ? await job.resultsOf(batch, { stream: true, signal }) : [];
-    const kept = new TextDecoder().decode(results?.find(({ index }) => index === task)?.log);
-    const lines = run?.lines.filter((line) => typeof line === "string") ?? kept.trimEnd().split("\n");
-    return lines.slice(-LAST_LINES).join("\n");
+    if (run !== undefined) return endOf(run.lines.filter((line) => typeof line === "string"));
+    const kept = new TextDecoder().decode((await readResult())?.log);
+    return endOf(kept.trimEnd().split("\n"));
   });
 }

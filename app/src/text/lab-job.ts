@@ -18,6 +18,7 @@ export const labJobWords = texts({
     exitCode: (code: number) => `exit code ${code}`,
     failedTasks: "Failed tasks",
     noResult: "no result",
+    replay: "To see its error message, run:",
 
     waiting: "Tasks are waiting.",
     running: "Tasks are running.",
@@ -78,6 +79,7 @@ export const labJobWords = texts({
     exitCode: (code: number) => `종료 코드 ${code}`,
     failedTasks: "실패한 일감",
     noResult: "결과 없음",
+    replay: "오류 메시지를 보려면:",
 
     waiting: "일감이 대기 중입니다.",
     running: "일감이 실행 중입니다.",
@@ -158,6 +160,7 @@ export const runWords = texts({
 export const labTimelineWords = texts({
   en: {
     note: "Each bar is one run of a task. Select a bar to open the task.",
+    instants: "A thin mark shows when the results of short tasks arrived, not how long they ran.",
     machine: "Machine",
     computed: "succeeded",
     released: "interrupted or repeated",
@@ -165,6 +168,7 @@ export const labTimelineWords = texts({
   },
   ko: {
     note: "막대 하나는 일감의 실행 한 번입니다. 막대를 누르면 그 일감이 열립니다.",
+    instants: "가는 표시는 짧은 일감의 실행 시간이 아니라 결과가 도착한 시각을 나타냅니다.",
     machine: "컴퓨터",
     computed: "성공",
     released: "중단 또는 중복 실행",

@@ -157,11 +157,13 @@ describeWithEngines("the web app of a lab", () => {
 
   it("says how to read a private job's logs, and marks its hours as an estimate", async () => {
     await ada.run(map("patients", "reads --private --out secret", BRIEF));
-    await job("Spot check").getByRole("button", { name: "Logs" }).click();
+    expect((await ada.run("conun job list")).out).to.match(/^0x\w+ +patients /m);
+    await job("Private job").getByRole("button", { name: "Logs" }).click();
     await page.getByText(/logs are encrypted.*conun job logs 0x/).waitFor();
     await row("Usage", "ada~").waitFor();
+    expect(await page.locator("main").textContent()).not.to.contain("patients");
     expect((await ada.run("conun network usage")).out).to.match(/never +~0\.\d+ +0\n\n~ Partly estimated/);
-    await job("Spot check").getByRole("link").first().click();
+    await job("Private job").getByRole("link").first().click();
     await page.getByText("cannot tell which tasks failed").waitFor();
     expect(await page.locator('[data-part="succeeded"]').count()).to.equal(0);
     await adasPage.goto(adasPage.url().replace(/#.*/, `#/job/${idOn(page)}`));
@@ -280,6 +282,12 @@ describeWithEngines("the web app of a lab", () => {
     await openJob(page, /search.*2 of 5 succeeded · 2 failed \(exit code 3\) · 1 running/);
     await page.locator(".job-failures > li").nth(1).getByText(MARKUP).waitFor();
     await page.locator(".job-timeline").getByText("failed 2").waitFor();
+    const failure = page.locator(".job-failures button").last();
+    const title = await failure.textContent();
+    await failure.click();
+    await page.getByRole("dialog").getByText("search ·").waitFor();
+    await page.getByRole("dialog").getByRole("log", { name: title }).waitFor();
+    await page.keyboard.press("Escape");
     await expectLabPage(page);
     await press("Stop job", page);
     await page.getByText("The program that sends these tasks gets an error.").waitFor();

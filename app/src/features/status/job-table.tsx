@@ -4,8 +4,8 @@ import { useReport } from "../../data/lab-jobs.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { When } from "../../parts/time.tsx";
 import { jobsWords as t } from "../../text/jobs.ts";
-import { roleWords, statusWords } from "../../text/status.ts";
 import { TaskProgress } from "./progress.tsx";
+import { titleOf } from "./title.ts";
 import "./job-table.css";
 
 function Row({ id }: { readonly id: string }): JSX.Element {
@@ -14,9 +14,7 @@ function Row({ id }: { readonly id: string }): JSX.Element {
   return (
     <li>
       <div>
-        <a href={href(`/job/${id}`)}>
-          {report?.role ? roleWords[report.role] : report?.name || (report ? statusWords.unnamed : t.coming)}
-        </a>
+        <a href={href(`/job/${id}`)}>{report ? titleOf(report) : t.coming}</a>
         <small>
           {report ? <bdi>{report.user} · </bdi> : null}
           <code>{id.slice(0, 10)}</code> · {report ? <When time={report.postedAt} /> : null}

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { bytes, duration, numberOf, shortHex, wholeNumber } from "../../core/format.ts";
-import { hasFailed, type RunLog } from "../../core/logs.ts";
+import { hasFailed, type RunLog, replayCommand } from "../../core/logs.ts";
 import { useLogs } from "../../data/job-logs.ts";
 import { nameOf } from "../../data/network.ts";
 import { Trouble } from "../../parts/answer.tsx";
@@ -60,14 +60,14 @@ function Text({ text, label }: { readonly text: string; readonly label: string }
 
 interface RunProps {
   readonly run: RunLog;
+  readonly title: string;
   readonly command: string;
   readonly startsOpen: boolean;
 }
 
-function Run({ run, command, startsOpen }: RunProps): JSX.Element {
+function Run({ run, title, command, startsOpen }: RunProps): JSX.Element {
   const isOpen = useSignal(startsOpen);
   const lines = run.partial === undefined ? run.lines : [...run.lines, run.partial];
-  const title = t.task(numberOf(run.task));
   return (
     <details
       open={isOpen.value}
@@ -94,8 +94,15 @@ function Hint({ text, command }: { readonly text: string; readonly command: stri
   );
 }
 
+interface LogsProps {
+  readonly id: string;
+  readonly task?: number;
+  /** The task's number on the page, which counts through all jobs of a task stream. */
+  readonly shownAs?: number;
+}
+
 /** The live standard error of a job's tasks, or of one, with the time and peak memory of each run. */
-export function Logs({ id, task }: { readonly id: string; readonly task?: number }): JSX.Element {
+export function Logs({ id, task, shownAs }: LogsProps): JSX.Element {
   const { state, runs, omitted, error, retry } = useLogs(id, task);
   const showsAll = useSignal(false);
   const short = id.slice(0, 10);
@@ -107,11 +114,17 @@ export function Logs({ id, task }: { readonly id: string; readonly task?: number
   return (
     <div class="task-logs">
       {state === "private" ? <Hint text={t.private} command={`${command} ${task ?? ""} -f`} /> : null}
-      {state === "webAssembly" ? <Hint text={t.webAssembly} command={`conun job explain ${short} 0 --replay`} /> : null}
+      {state === "webAssembly" ? <Hint text={t.webAssembly} command={replayCommand(id, task)} /> : null}
       {state === "failed" ? <Trouble error={error} retry={retry} /> : null}
       {runs.length === 0 && (state === "following" || state === "ended") ? <p class="note">{t[state]}</p> : null}
       {shown.map((run, at) => (
-        <Run key={`${run.task} ${run.run}`} run={run} command={command} startsOpen={at === 0} />
+        <Run
+          key={`${run.task} ${run.run}`}
+          run={run}
+          title={t.task(numberOf(shownAs ?? run.task))}
+          command={command}
+          startsOpen={at === 0}
+        />
       ))}
       {shown.length < runs.length ? (
         <button type="button" class="plain" onClick={showAll}>

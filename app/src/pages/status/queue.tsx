@@ -9,12 +9,13 @@ import { useRecentJobs } from "../../data/status.ts";
 import { Logs } from "../../features/status/logs.tsx";
 import { TaskProgress } from "../../features/status/progress.tsx";
 import { Reasons } from "../../features/status/reasons.tsx";
+import { titleOf } from "../../features/status/title.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Section } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
 import { language } from "../../text/language.ts";
 import { logWords } from "../../text/logs.ts";
-import { roleWords, statusWords as t } from "../../text/status.ts";
+import { statusWords as t } from "../../text/status.ts";
 
 /** The job whose logs are shown. They stay open when it moves from the queue to the finished jobs. */
 const logsOf = signal<string | undefined>(undefined);
@@ -34,7 +35,7 @@ function withoutOutcomes({
 }
 
 function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: string }): JSX.Element {
-  const { jobId, name, role, pool, postedAt, tasks, machines, waitingFor, children } = job;
+  const { jobId, role, pool, postedAt, tasks, machines, waitingFor, children } = job;
   const report = useReport(jobId).known.value.data;
   const showsLogs = logsOf.value === jobId;
   const toggle = (): void => {
@@ -44,7 +45,7 @@ function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: strin
     <li>
       <div class="queued-job">
         <div>
-          <a href={href(`/job/${jobId}`)}>{role ? roleWords[role] : name || t.unnamed}</a>
+          <a href={href(`/job/${jobId}`)}>{titleOf(report ?? job)}</a>
           <small>
             {user === undefined ? null : <bdi>{userText(user)} · </bdi>}
             <code>{jobId.slice(0, 10)}</code> · {t.posted} <When time={postedAt} />
@@ -101,6 +102,12 @@ export function Queue({ queue, omittedJobs }: Pick<NetworkStatus, "queue" | "omi
   );
 }
 
+/** The finished checks and backups of a job are listed on its own page. */
+const withoutChecks = (job: QueuedJob): QueuedJob => ({
+  ...job,
+  children: job.children.filter(({ role }) => role === "retry"),
+});
+
 export function Finished({ queue }: Pick<NetworkStatus, "queue">): JSX.Element | null {
   const recent = useRecentJobs();
   // A job that leaves the queue appears here at once.
@@ -109,7 +116,7 @@ export function Finished({ queue }: Pick<NetworkStatus, "queue">): JSX.Element |
   if (recent.known.value.data?.length === 0) return null;
   return (
     <Section title={t.finished}>
-      <Answer of={recent}>{(jobs) => <JobList jobs={jobs} namesUsers />}</Answer>
+      <Answer of={recent}>{(jobs) => <JobList jobs={jobs.map(withoutChecks)} namesUsers />}</Answer>
       <a href={href("/jobs")}>{t.allJobs}</a>
     </Section>
   );

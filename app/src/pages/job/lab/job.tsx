@@ -10,6 +10,7 @@ import { useStatus } from "../../../data/status.ts";
 import { JobTable } from "../../../features/status/job-table.tsx";
 import { Logs } from "../../../features/status/logs.tsx";
 import { Reasons } from "../../../features/status/reasons.tsx";
+import { titleOf } from "../../../features/status/title.ts";
 import { Answer, Empty } from "../../../parts/answer.tsx";
 import { Page, Section } from "../../../parts/page.tsx";
 import { When } from "../../../parts/time.tsx";
@@ -45,7 +46,7 @@ function Lead({ report }: { readonly report: JobReport }): JSX.Element {
 }
 
 function Body({ report, reload }: { readonly report: JobReport; readonly reload: () => void }): JSX.Element {
-  const { jobs, name, role, total, isStream, isPrivate, children } = report;
+  const { jobs, name, total, isStream, isPrivate, children } = report;
   const [{ jobId: id }] = jobs;
   const status = useStatus().known.value.data;
   const queued = status && jobsIn(status).find(({ jobId }) => jobId === id);
@@ -57,7 +58,7 @@ function Body({ report, reload }: { readonly report: JobReport; readonly reload:
   const related = children.slice(-MOST_RELATED).map(({ state }) => state.jobId);
   return (
     <Page
-      title={name ?? (role ? roleWords[role] : jobWords.unnamed(id.slice(0, 10)))}
+      title={name ?? titleOf(report)}
       lead={<Lead report={report} />}
       actions={<Actions report={report} standing={standing} reload={reload} />}
     >

@@ -48,13 +48,13 @@ export function TaskView({ report, task, open, close }: TaskProps): JSX.Element 
     <TaskFrame
       {...{ task, total, open, close }}
       title={logWords.task(numberOf(task))}
-      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} />}
+      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} isNamed={isStream} />}
     >
       <div class="job-task">
         {run === undefined || isPrivate ? null : <ResultOf run={run} />}
         {isStream && run?.state === "failed" ? <LogEnd run={run} /> : null}
         {logged === undefined ? null : <h3>{logWords.logs}</h3>}
-        {logged === undefined ? null : <Logs id={logged.jobId} task={logged.taskInJob} />}
+        {logged === undefined ? null : <Logs id={logged.jobId} task={logged.taskInJob} shownAs={task} />}
       </div>
     </TaskFrame>
   );

@@ -2,7 +2,7 @@ import type { JobReport } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { numberOf } from "../../../core/format.ts";
-import { timelineOfRuns } from "../../../core/lab-job.ts";
+import { isInstant, timelineOfRuns } from "../../../core/lab-job.ts";
 import type { Bar } from "../../../core/timeline.ts";
 import { useTimedRuns } from "../../../data/lab-jobs.ts";
 import { now } from "../../../data/now.ts";
@@ -31,7 +31,7 @@ export function LabTimeline({ report, open }: TimelineProps): JSX.Element | null
   };
   const words = { worker: t.machine, range: t.range, nameOf };
   return (
-    <Section title={timelineWords.title} note={t.note}>
+    <Section title={timelineWords.title} note={runs.some(isInstant) ? `${t.note} ${t.instants}` : t.note}>
       <Chart
         timeline={timeline}
         words={{
