@@ -171,6 +171,11 @@ class Returned(Files):
             self.assertEqual(Path("output").is_symlink(), text == "input", text)
             self.assertEqual(Path("output").read_text(), "same")
 
+    def test_the_task_log_has_the_last_line_of_a_log_that_appears_late(self):
+        with mock.patch.object(logger, "error") as error, self.assertRaises(WorkflowError):
+            self.rule('log: "out/log"', 'shell: "sleep 0.3; expr 6000 + 7 > {log}; exit 1"')
+        self.assertIn("6007", str(error.call_args_list[0]))
+
     def test_a_script_is_kept_only_on_request(self):
         self.write("main.sh", "touch out/result")
         self.rule('script: "main.sh"')

@@ -64,18 +64,20 @@ resolve_links() {
 
 # A task that exceeds a limit returns no files, only the end of its standard error.
 followers=()
+keepers=()
 follow_logs() {
-  tail -q -n +1 -F -- "$@" 2>/dev/null &
+  # Once this process has ended, tail reads the logs a last time and exits.
+  sleep infinity &
+  keepers+=($!)
+  tail -q -n +1 -s 0.1 --pid=$! -F -- "$@" 2>/dev/null &
   followers+=($!)
 }
 
 # The task would wait for them, and warn that it has left a process running.
 end_followers() {
   [ ${#followers[@]} != 0 ] || return 0
-  # They get a moment for the last lines.
-  sleep 0.1
-  kill "${followers[@]}" 2>/dev/null || true
-  wait "${followers[@]}" 2>/dev/null || true
+  # A process that has only just been forked may lose another signal.
+  { kill -KILL "${keepers[@]}"; wait "${keepers[@]}" "${followers[@]}"; } 2>/dev/null || true
 }
 
 return_log() { [ ! -f "$1" ] || cp -- "$1" "$2"; }
