@@ -16,7 +16,7 @@ describe("the default name of a job", () => {
     [["bash", "-o", "pipefail", "-c", "bwa mem {a} | samtools sort"], "bwa"],
     [["sh", "-ec", "# align; then sort\nset -u; cd /out && echo 'a; b'\nKEY=\"x y\" python3 fit.py"], "fit.py"],
     [["sh", "-c", "for f in /in/*; do gzip $f; done"], "gzip"],
-    [["sh", "-c", "echo done"], "sh"],
+    [["sh", "-c", "echo done; exit 3"], "sh"],
     [["--input", "reads"], undefined],
     [["{tool}", "x"], undefined],
     [[], undefined],
