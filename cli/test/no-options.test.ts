@@ -58,8 +58,8 @@ describe("work that is given no option", function () {
     expect(stderr).to.contain("Task 1 (line 4: b,heavy) ended with exit code 1");
     expect(stdout).to.match(/task 1 +exit code 1; line 4: b,heavy/);
     expect((await readdir(path("twice"))).filter((name) => name.endsWith(".out"))).to.have.members(["0.out", "2.out"]);
-    expect(stdout).to.match(/by sample +\S+twice\/index\.csv lists each sample's result; sample a is 0\.out\n/);
-    const samples = () => text("twice", "index.csv");
+    expect(stdout).to.match(/by sample +sample a is 0\.out; all .* \S+twice\/\.conun-results\/samples\.csv\n/);
+    const samples = () => text("twice", ".conun-results", "samples.csv");
     expect(await samples()).to.equal("\uFEFFsample,output,status\na,0.out,ok\nb,,exit code 1\nc,2.out,ok\n");
     expect(await text("twice", "2.out")).to.equal("6\n");
     expect(/final by +(.+)/.exec(stdout)?.[1])

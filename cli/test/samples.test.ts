@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { expect } from "chai";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
-import { listInputs } from "../src/commands/job/inputs/listing.ts";
 import { inputNamed, numberWarning } from "../src/commands/job/record/task-numbers.ts";
 import { openRecorder } from "../src/commands/job/results/open-recorder.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
@@ -35,30 +34,15 @@ describe("the samples of a table", () => {
     expect(await namesIn("liver\nlung\n", "lines")).to.equal(undefined);
   });
 
-  it("are listed as text, whatever their names are", async () => {
+  it("are listed as text, whatever their names are, and add nothing beside the results", async () => {
     const { path, text } = await write("0xa1", ["../up", "a", "A", "a", "NUL", "=1+1", 'x,"y"\nz']);
     const rows = ["../up,,no result", "a,1.out,exit code 3", "A,2.out,ok", "a,3.out,ok", "NUL,4.out,ok"];
     expect(await readFile(path, "utf8")).to.equal(
       ["\uFEFFsample,output,status", ...rows, "'=1+1,5.out,ok", '"x,""y""\nz",6.out,ok', ""].join("\n"),
     );
     const results = [1, 2, 3, 4, 5, 6].map((index) => `${index}.out`);
-    expect(await readdir(folder.path("out"))).to.have.members([".conun-results", "index.csv", ...results]);
-    expect(text).to.equal(`${folder.path("out", "index.csv")} lists each sample's result; sample A is 2.out`);
-  });
-
-  it("add no input to a later job, and hide none", async () => {
-    await write("0xa1", ["a", "b", "c"]);
-    await writeFile(folder.path("other"), "");
-    const inputsOf = async (path, recursive) => (await listInputs(path, { recursive })).names;
-    expect(await inputsOf(folder.path("out"), false)).to.eql(["1.out", "2.out"]);
-    expect(await inputsOf(folder.path(), true)).to.eql(["other", "out/1.out", "out/2.out"]);
-  });
-
-  it("never replace the user's index.csv", async () => {
-    await mkdir(folder.path("out"));
-    await writeFile(folder.path("out", "index.csv"), "mine\n");
-    expect(await write("0xa1", ["a", "b"])).to.have.all.keys("warning");
-    expect(await readFile(folder.path("out", "index.csv"), "utf8")).to.equal("mine\n");
+    expect(await readdir(folder.path("out"))).to.have.members([".conun-results", ...results]);
+    expect(text).to.equal(`sample A is 2.out; all samples are listed in ${path}`);
   });
 
   it("select a task, unless the name is unknown, ambiguous or a number", () => {

@@ -8,7 +8,7 @@ import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
 import { RECORD_FOLDER } from "../record/folder-record.ts";
 import { isFailedFolder } from "../results/failed-output.ts";
-import { hasOwnIndex, listsSamples } from "../results/index-file.ts";
+import { hasOwnIndex } from "../results/index-file.ts";
 import { isMark } from "../results/not-final.ts";
 import { RENAMED_LOG } from "../results/renamed-files.ts";
 import { INDEX, LOGS } from "../results/results.ts";
@@ -153,11 +153,9 @@ class Walk {
     const all = await readdir(path, { withFileTypes: true }).catch((cause: unknown) => {
       throw unreadable("folder", shown, cause);
     });
-    const hasIndex = async (isOfKind: typeof hasOwnIndex): Promise<boolean> =>
-      all.some(({ name }) => name === INDEX) && (await isOfKind(path));
     const isOfResults =
-      all.some(({ name }) => name === RECORD_FOLDER || NUMBERED_RESULT.test(name)) || (await hasIndex(hasOwnIndex));
-    const hasSampleList = await hasIndex(listsSamples);
+      all.some(({ name }) => name === RECORD_FOLDER || NUMBERED_RESULT.test(name)) ||
+      (all.some(({ name }) => name === INDEX) && (await hasOwnIndex(path)));
     const entries: Dirent[] = [];
     for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
       const { name } = entry;
@@ -165,8 +163,6 @@ class Walk {
       if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
         this.#note("junk", `${below}${name}`);
       else if (isOfResults && isSideFile(name)) this.#note("side", `${below}${name}`);
-      // Unlike the other index, this one does not make its folder one that is skipped.
-      else if (hasSampleList && name === INDEX) this.#note("index", `${below}${name}`);
       else entries.push(entry);
     }
     const misencoded = await misencodedName(path, entries);

@@ -122,7 +122,7 @@ export async function writeResults(
     if (elsewhere === 0)
       notes.push((await writeTable(latest, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
     sampleList = await writeSamples(out, samples, folder);
-    for (const note of [...notes, sampleList.warning]) {
+    for (const note of notes) {
       if (note !== undefined && !told.has(note)) screen.note(note);
       told.add(note);
     }

@@ -13,8 +13,6 @@ const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
 const HEAD = `\uFEFF${COLUMNS.join(",")}\n`;
 /** Results without fraud proofs or votes say so in one more column. */
 const POOL_HEAD = HEAD.replace("\n", ",guarantee\n");
-/** The index of a table's numbered results. */
-export const SAMPLES_HEAD = "\uFEFFsample,output,status\n";
 const ROWS_AT_ONCE = 1_000;
 
 const textOf = (cell: unknown): unknown => (typeof cell === "string" ? spreadsheetText(cell) : cell);
@@ -34,12 +32,9 @@ async function headOf(folder: string): Promise<string | undefined> {
 export const hasOwnIndex = async (folder: string): Promise<boolean> =>
   [HEAD, POOL_HEAD].includes((await headOf(folder)) ?? "");
 
-/** Whether a folder has an index.csv that lists the samples of numbered results. */
-export const listsSamples = async (folder: string): Promise<boolean> => (await headOf(folder)) === SAMPLES_HEAD;
-
 /** Refuses to write over a table that is not one of ours. An empty file holds nothing to lose. Throws CliError OUTPUT_EXISTS. */
 export async function requireOwnIndex(folder: string): Promise<void> {
-  if ([undefined, "", HEAD, POOL_HEAD, SAMPLES_HEAD].includes(await headOf(folder))) return;
+  if ([undefined, "", HEAD, POOL_HEAD].includes(await headOf(folder))) return;
   throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
 }
 

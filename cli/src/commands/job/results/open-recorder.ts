@@ -38,7 +38,7 @@ export async function openRecorder(
     let state = found;
     if (state === undefined || (latestRun(state).id !== jobId && (await isAbandoned(out, state)))) {
       state = { ...firstState(jobId, tasks, record), tables: found?.tables ?? [] };
-      await removeSamples(out, state.tables);
+      await removeSamples(out);
       await saveFolderState(out, state);
     }
     if (runIndex(state, jobId) < 0) return unsaved();

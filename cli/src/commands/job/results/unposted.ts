@@ -57,8 +57,8 @@ export async function writeUnposted(
   const indexNote = state && inputs.files && (await writeIndex(out, inputs.files, folder, undefined));
   const tableNote = options.join && (await writeTable(id, folder));
   const { samples } = await readRecord(id);
-  const { path: samplesFile, text: bySample, warning } = await writeSamples(out, samples, folder);
-  for (const note of [indexNote, tableNote, warning]) if (note) context.out.note(note);
+  const { path: samplesFile, text: bySample } = await writeSamples(out, samples, folder);
+  for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
 
   const failed = folder.failures().map((one) => ({ ...one, origin: sampleText(samples, one.index) }));
   const written = folder.outcomes.count;

@@ -10,6 +10,7 @@ import { removeFailedOutput } from "../results/failed-output.ts";
 import { unmark } from "../results/not-final.ts";
 import { type Inspection, inspect, removeLog, removeResults } from "../results/own-files.ts";
 import { INDEX, logPath } from "../results/results.ts";
+import { removeSamples } from "../results/samples.ts";
 import { isEditedTable } from "../results/table-file.ts";
 import type { SelectedTask } from "./select.ts";
 
@@ -66,6 +67,7 @@ export async function rearrange(
     await removeLog(logPath(out, index), result?.log);
     await removeFailedOutput(out, result?.failedOutput);
   }
+  await removeSamples(out);
   for (const path of [join(out, INDEX), table]) {
     if (path !== undefined && !(await isEditedTable(path, tables))) await writing(path, rm(path, { force: true }));
   }
