@@ -3,7 +3,8 @@ import { runInNewContext } from "node:vm";
 
 /** A transfer counts as large after `bytes` without a pause of `pauseMs`. */
 const LARGE = { bytes: 64 * 2 ** 20, pauseMs: 5_000 } as const;
-const COLLECT_BYTES = 8 * 2 ** 20;
+/** More than an upload has in flight, because what survives a collection is freed only by a full one. */
+const COLLECT_BYTES = 16 * 2 ** 20;
 const HEAP_GROWTH_PERCENT = 200;
 
 let collect = globalThis.gc;

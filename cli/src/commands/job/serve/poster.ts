@@ -16,6 +16,7 @@ import { forgetCheckpoint } from "../submit/checkpoint.ts";
 import { type JobOrder, postJob } from "../submit/post.ts";
 import { poolOf } from "./machines.ts";
 import type { MapArguments } from "./protocol.ts";
+import { UploadTurns } from "./upload-turns.ts";
 
 const KEPT_PROGRAMS = 64;
 
@@ -23,6 +24,7 @@ export class Poster {
   readonly #conun: Conun;
   readonly #stream = { id: randomBytes(10).toString("hex") };
   readonly #programs = new Map<string, Promise<LoadedProgram>>();
+  readonly #uploads = new UploadTurns();
 
   constructor(conun: Conun) {
     this.#conun = conun;
@@ -41,6 +43,7 @@ export class Poster {
       if (inputs.count !== 1) throw cliError("USAGE", "A request must have exactly one task.");
       const loaded = await this.#load(context, program, options);
       const staged = await stageInputs(context, conun, program, loaded, inputs, options);
+      this.#uploads.applyTo(staged.program);
       const order = { ...staged, options, out: options.out, review, onSending };
       const job = await postJob(context, conun, order, bar).finally(() => forgetCheckpoint(staged.inputs, loaded.name));
       if (job === undefined) throw cliError("USAGE", "Nothing was posted (--dry-run).");
