@@ -128,6 +128,9 @@ importers:
       '@x402/fetch':
         specifier: 2.29.0
         version: 2.29.0
+      '@xterm/headless':
+        specifier: 6.0.0
+        version: 6.0.0
       c8:
         specifier: 12.0.0
         version: 12.0.0
@@ -2578,6 +2581,9 @@ packages:
 
   '@x402/fetch@2.29.0':
     resolution: {integrity: sha512-ym/+6Cg7uUqScrE/pCV0sfmKecX46KTk5B/VKyJo579Xn1Z6dq2KiLd04rTvvO2xldLKKluU/3SqpDIgkp6T9Q==}
+
+  '@xterm/headless@6.0.0':
+    resolution: {integrity: sha512-5Yj1QINYCyzrZtf8OFIHi47iQtI+0qYFPHmouEfG8dHNxbZ9Tb9YGSuLcsEwj9Z+OL75GJqPyJbyoFer80a2Hw==}
 
   abitype@0.7.1:
     resolution: {integrity: sha512-VBkRHTDZf9Myaek/dO3yMmOzB/y2s3Zo6nVU7yaw1G+TvCHAjwaJzNGN9yo4K5D8bU/VZXKP1EJpRhFr862PlQ==}
@@ -7706,6 +7712,8 @@ snapshots:
   '@x402/fetch@2.29.0':
     dependencies:
       '@x402/core': 2.29.0
+
+  '@xterm/headless@6.0.0': {}
 
   abitype@0.7.1(typescript@6.0.3)(zod@3.25.76):
     dependencies:

@@ -9,7 +9,7 @@ const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts
  */
 export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "start/earn": [scenario("earn"), "worker-node/test/commands/public-node.test.ts"],
-  "start/first-job": [`geth:${scenario("defaults")}`],
+  "start/first-job": [`geth:${scenario("defaults")}`, "test/guides/local.heavy.test.ts"],
   "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
   "start/lab": [scenario("lab")],

@@ -1,0 +1,4 @@
+import { pagesOn } from "./lib/example.ts";
+import { describeExamples } from "./lib/suites.ts";
+
+describeExamples("lab", pagesOn("lab"));
