@@ -21,7 +21,7 @@ export const run: Bench = (context) =>
       "lab-map": () => labMapRows(context),
       native: () => nativeRows(context),
       small: () => nativeSmallRows(context),
-      sklearn: () => withDev(0, (_, dev) => sklearnRows(dev, context)),
+      sklearn: () => sklearnRows(context),
       submit: () => withDev(0, (_, dev) => submitRows(dev, context)),
       second: () => withDev(0, (_, dev) => secondMapRows(dev, context)),
     }),

@@ -1,7 +1,7 @@
 // `conun.map` from a Python process, on `conun dev`.
 import { join } from "node:path";
 import { at } from "../../scripts/lib/workspace.ts";
-import type { Dev } from "../lib/dev.ts";
+import { type Dev, withDev } from "../lib/dev.ts";
 import { median, round } from "../lib/figures.ts";
 import { DASK_VERSION, nativePython } from "../lib/native-python.ts";
 import { withChildrenSeconds } from "../lib/processes.ts";
@@ -10,6 +10,7 @@ import { startScript } from "./native.ts";
 
 /** Calls that are timed after an executor's first one. */
 const SUBMITS = 5;
+const FIT_RUNS = 3;
 
 /** Seconds until the first result, a quarter of them and the last one, and the CPU seconds of each side. */
 interface Timing {
@@ -64,16 +65,31 @@ export async function mapRows(dev: Dev, context: BenchContext): Promise<Row[]> {
   ];
 }
 
-export async function sklearnRows(dev: Dev, context: BenchContext): Promise<Row[]> {
+async function timeFits(dev: Dev, context: BenchContext): Promise<Record<"firstUse" | "dask" | "conun", Timing>> {
   const [firstUse] = await timingsOf(["first_use"], dev, context, "choose_other_fits");
   const [dask, conun] = await timingsOf(["on_dask", "on_conun"], dev, context, "choose_fits");
+  return { firstUse, dask, conun };
+}
+
+/** Each run has a network of its own, to which the program is new. */
+export async function sklearnRows(context: BenchContext): Promise<Row[]> {
+  const runs: Awaited<ReturnType<typeof timeFits>>[] = [];
+  while (runs.length < FIT_RUNS) runs.push(await withDev(0, (_, dev) => timeFits(dev, context)));
+  const middle = (side: keyof (typeof runs)[number]): [Timing, string] => {
+    const timings = runs.map((run) => run[side]);
+    const note = `median of ${timings.map(({ all }) => all.toPrecision(3)).join(", ")} s`;
+    return [timings.toSorted((a, b) => a.all - b.all)[(FIT_RUNS - 1) / 2] as Timing, note];
+  };
+  const [firstUse, firstUseRuns] = middle("firstUse");
+  const [conun, conunRuns] = middle("conun");
+  const [dask, daskRuns] = middle("dask");
   return [
     { name: "sklearn_over_dask", value: round(conun.all / dask.all), unit: "x Dask", goal: 3.5 },
     { name: "first_ordered_share", value: round(conun.first / conun.all), unit: "of the job", goal: 0.5 },
     { name: "quarter_ordered_share", value: round(conun.quarter / conun.all), unit: "of the job", goal: null },
-    seconds("sklearn_first_use_s", firstUse.all, cpuNote(firstUse)),
-    seconds("sklearn_s", conun.all, cpuNote(conun)),
-    seconds("sklearn_dask_s", dask.all, `Dask ${DASK_VERSION}, two processes`),
+    seconds("sklearn_first_use_s", firstUse.all, `${firstUseRuns}; ${cpuNote(firstUse)}`),
+    seconds("sklearn_s", conun.all, `${conunRuns}; ${cpuNote(conun)}`),
+    seconds("sklearn_dask_s", dask.all, `${daskRuns}; Dask ${DASK_VERSION}, two processes`),
   ];
 }
 

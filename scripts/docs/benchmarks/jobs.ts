@@ -194,7 +194,7 @@ export const JOBS: Benchmarks = {
     about: [
       "The tests are `tests.py` and `tests_using_conda.py` of Snakemake's repository, whose folder `tests` is named by `SNAKEMAKE_TESTS`. They run without the internet, with conda-forge as the only channel, and with the `conda` on the search path. Those count that pass locally, run at least one job and expect no failure; one that is meant for a cluster runs locally too.",
       "Each then runs in a trusted lab with two machines of two threads, with as many jobs at once as it had cores. It gives the expected files if all its assertions hold.",
-      "The example aligns 1 GB of reads, with `snakemake --cores 2` and in a trusted lab on the same computer, whose one machine has two threads and has loaded the images. Both runs must write the same files.",
+      "The example aligns 1 GB of reads, with `snakemake --cores 2` and in a trusted lab on the same computer, whose one machine has two threads and has loaded the images. Both must write the same files. The figure compares the medians of three runs, each in a new lab.",
       "Client, server and worker share the two cores with the aligner. They move 6.5 GB over TLS, because every output returns to the client, and use about 70 CPU seconds for it. Hashing and the kernel take 30 of those.",
     ].join(" "),
     labels: {
