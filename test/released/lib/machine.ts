@@ -8,7 +8,7 @@ import { type Program, startCommand } from "../../lib/process.ts";
 
 const COMMIT = "b15f5527";
 export const checkoutOf = (commit: string): string => join(conunPaths().cache, "tests", `release-${commit}`);
-/** The checkout of the release from which docs/operate/upgrade.md starts. */
+/** The checkout of the last release of 0.1.0, which docs/operate/upgrade.md also covers. */
 export const OLD = checkoutOf(COMMIT);
 export const PATIENCE_SECONDS = 480;
 

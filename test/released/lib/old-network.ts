@@ -13,9 +13,9 @@ import { mixer, picky } from "../../lib/programs.ts";
 import { until } from "../../lib/until.ts";
 import { buildOldRelease, Machine, PATIENCE_SECONDS } from "./machine.ts";
 
-const [BACK_UP, [START_VALIDATOR, STATUS], [START_WORKER, DOCTOR], [GET]] = blocksOf("docs/operate/upgrade.md").map(
-  ({ code }) => code.replace(/ +#.*/g, "").trim().split("\n"),
-);
+const STEPS = blocksOf("docs/operate/upgrade.md").map(({ code }) => code.replace(/ +#.*/g, "").trim().split("\n"));
+const [BACK_UP, [START_VALIDATOR, STATUS], [START_WORKER, DOCTOR], [GET]] = STEPS;
+export const [TRUST] = STEPS[4];
 const LOSSES = ["Penalised(uint32,address,address,uint256)", "Slashed(uint32,address,address,uint256,uint256,uint256)"];
 
 export const eventually = <T>(what: string, ask: Parameters<typeof until<T>>[1]): Promise<T> =>

@@ -1,0 +1,79 @@
+// Follows docs/operate/upgrade.md with a lab that the previous release has set up, while one of its jobs is running.
+import { globSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describeWithEngines, membersHere } from "../../network-node/test/lib/network.ts";
+import { ROOT } from "../../scripts/lib/workspace.ts";
+import { testImage } from "../lib/podman.ts";
+import { buildOldRelease, checkoutOf, Machine } from "./lib/machine.ts";
+import { eventually, getCommand, TRUST, upgradeValidator, upgradeWorker } from "./lib/old-network.ts";
+
+const COMMIT = "3ef99048";
+/** The task `slow` ends only when it is started again with its checkpoint. */
+const TASK = `read word; [ $word != slow ] || cat /checkpoint/saved || { echo resumed > /checkpoint/saved; sleep 9000; }; echo $word`;
+const mapInto = (out, lines) => `conun job map --image image --lines ${lines} --out ${out} --yes -- sh -c '${TASK}'`;
+
+describeWithEngines(`a running lab of ${COMMIT} that is upgraded by the manual`, function () {
+  this.timeout(900_000);
+  this.bail(true);
+  const opened = new AsyncDisposableStack();
+  let folder: string;
+  let validator: Machine;
+  let desktop: Machine;
+  let laptop: Machine;
+  let jobId: string;
+
+  const oldMachine = (path) => Object.assign(new Machine(join(folder, path), opened), { release: checkoutOf(COMMIT) });
+
+  before(async () => {
+    await buildOldRelease(COMMIT);
+    folder = mkdtempSync(join(tmpdir(), "conun-upgrade-lab-"));
+    opened.defer(() => rmSync(folder, { recursive: true, force: true }));
+    const [{ port }] = await membersHere(1);
+    const server = oldMachine("server");
+    await server.serve(`conun network start lab --closed --host 127.0.0.1 --port ${port} --no-index`);
+    validator = Object.assign(oldMachine("server/lab/server"), { service: server.service });
+    validator.env.HOME = server.folder;
+    const invite = async (args) => (await server.json(`conun network invite ${args}`)).invitation;
+
+    desktop = oldMachine("desktop");
+    Object.assign(desktop.env, {
+      CONUN_STATE_DIR: join(desktop.folder, "state"),
+      CONUN_WORK_CORES: "2",
+      CONUN_CONTAINERS_MEMORY_MIB: "16384",
+      // Sharing would listen on all interfaces.
+      CONUN_STORAGE_SHARE: "false",
+    });
+    await desktop.serve("conun-worker join --containers --name pc1", await invite("desktops --worker --machines 10"));
+    await eventually("the worker's profile", () => desktop.service.log.includes("published the worker's profile"));
+    laptop = oldMachine("laptop");
+    expect(await laptop.start("conun login", await invite("student")).ended).to.equal(0);
+    await testImage(join(laptop.folder, "image"), ["sh", "cat", "sleep"]);
+  });
+  after(() => opened.disposeAsync());
+
+  it("has a job with a running task", async () => {
+    laptop.write("words", "one\nslow\nthree\n");
+    const command = laptop.start(mapInto("first", "words"));
+    jobId = await eventually("the job's id", () => /^job (0x\w{64})$/m.exec(command.log)?.[1]);
+    await eventually("the checkpoint", () => globSync("state/**/saved", { cwd: desktop.folder }).length > 0);
+    await command.end("SIGINT");
+  });
+
+  it("finishes that job after the upgrade of the server, the desktop and the laptop", async () => {
+    await upgradeValidator(validator);
+    await upgradeWorker(desktop);
+    laptop.release = ROOT;
+    await laptop.run(getCommand(jobId));
+    expect(laptop.texts("results")).to.deep.equal(["one", "resumed\nslow", "three"]);
+  });
+
+  it("becomes a trusted lab, in which the old login and the old desktop run a job", async () => {
+    await validator.run(TRUST);
+    laptop.write("more", "four\nfive\n");
+    const { out, log } = await laptop.run(mapInto("second", "more"));
+    expect(laptop.texts("second")).to.deep.equal(["four", "five"]);
+    expect(out + log).to.contain("trusted");
+  });
+});
