@@ -11,7 +11,7 @@ import { expect } from "chai";
 import WebSocket, { WebSocketServer } from "ws";
 import { addressWarnings } from "../../cli/src/commands/network/access/encryption-notes.ts";
 import { defaultHost } from "../../cli/src/commands/network/default-host.ts";
-import { withdrawInvitation } from "../../sdk/src/access/invitations.ts";
+import { withdrawInvitation } from "../../sdk/src/http/invitations.ts";
 import { until } from "../../test/lib/until.ts";
 import { newKeys } from "../src/folder/keys.ts";
 import { parseSettings, urlOf } from "../src/folder/settings.ts";

@@ -1,6 +1,6 @@
 /** URLs with `user:password@`. `fetch` refuses them, with an error that quotes the password. */
-import { accessHeaders, withoutInvitation } from "./access/invitations.ts";
-import { fetchWithPin } from "./access/pin.ts";
+import { accessHeaders, withoutInvitation } from "./http/invitations.ts";
+import { fetchWithPin } from "./http/pin.ts";
 
 /** The value of a Basic authorization header for the credentials in a URL, if it has any. */
 export function basicAuthorization({ username, password }: URL): string | undefined {

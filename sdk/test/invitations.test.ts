@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, ZeroHash } from "ethers";
+import { withoutCredentials } from "../src/credentials.ts";
 import {
   accessHeaders,
   extendInvitation,
@@ -13,8 +14,7 @@ import {
   useInvitation,
   withdrawInvitation,
   withInvitation,
-} from "../src/access/invitations.ts";
-import { withoutCredentials } from "../src/credentials.ts";
+} from "../src/http/invitations.ts";
 import { findNetwork } from "../src/members/find.ts";
 import { followMembers } from "../src/members/follow.ts";
 import { loadInvitations, saveInvitation } from "../src/node/invitations.ts";

@@ -10,9 +10,9 @@ import { expect } from "chai";
 import { strToU8, zipSync } from "fflate";
 import { readInstalled, torchFlags } from "../src/node/images/installed.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
-import { findUv } from "../src/node/images/uv.ts";
 import { findDeclaration } from "../src/node/requirements/declared.ts";
 import { packagesFor } from "../src/node/requirements/packages.ts";
+import { findUv } from "../src/node/requirements/uv.ts";
 import { Bench } from "./storage/helpers.ts";
 import { fixturesOf, header, metadata, refusal } from "./support/images.ts";
 

@@ -6,9 +6,9 @@ import { saltOf } from "../src/requester/track/salt.ts";
 import { machineOf } from "../src/status/machines.ts";
 import { Names } from "../src/status/names.ts";
 import { describeReason, waitingReasons } from "../src/status/reasons.ts";
-import { decodeReport, encodeReport, reportedId } from "../src/status/report.ts";
 import { stallWarning } from "../src/status/stall.ts";
 import { MAX_REPORT_BYTES } from "../src/storage/service/heartbeat.ts";
+import { decodeReport, encodeReport, reportedId } from "../src/storage/service/worker-report.ts";
 
 const ADA = `0x${"a".repeat(40)}`;
 const BOB = `0x${"b".repeat(40)}`;

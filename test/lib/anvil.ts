@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
-import { withdrawInvitation } from "../../sdk/src/access/invitations.ts";
+import { withdrawInvitation } from "../../sdk/src/http/invitations.ts";
 import { type ChainNode, MNEMONIC, request } from "./node.ts";
 
 /** A development chain of its own for a test. */

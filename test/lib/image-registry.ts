@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hostEnvironment } from "../../sdk/src/node/images/conda-install.ts";
-import { runTool } from "../../sdk/src/node/images/tools.ts";
+import { runTool } from "../../sdk/src/node/packages/tools.ts";
 import { until } from "./until.ts";
 
 /** The password is "secret". */

@@ -4,6 +4,7 @@ import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { jobMarketAbi } from "../generated/abi/JobMarket.ts";
 import { tokenSaleAbi } from "../generated/abi/TokenSale.ts";
 import { batchOf, type TimelockCall, type Upgrade, upgradeCalls } from "../upgrade.ts";
+import { type DevelopmentNode, send } from "./node.ts";
 
 type Hex = `0x${string}`;
 
@@ -94,4 +95,14 @@ export function resolverDecision(
 /** The timelock's decision that slashes of disabled resolvers were wrong, by their numbers in quarantine. */
 export function overturnDecision(market: Address, quarantineIds: readonly bigint[]): Decision {
   return decisionTo(market, new Interface(jobMarketAbi).encodeFunctionData("overturn", [quarantineIds]));
+}
+
+/** Has the timelock, which has no delay, do something at once. */
+export async function decide(
+  node: DevelopmentNode,
+  timelock: Address,
+  decision: Decision,
+  proposer = node.deployer,
+): Promise<void> {
+  for (const data of [decision.schedule(0), decision.execute]) await send(node, { from: proposer, to: timelock, data });
 }

@@ -3,10 +3,10 @@ import { getAddress } from "ethers";
 import { type Address, CONTRACT_KEYS, type ConunAddresses, type Deployment } from "../deployment.ts";
 import { parametersOf } from "../generated/parameters.ts";
 import { whyUnfit } from "./chains.ts";
-import { resolverDecision } from "./decision.ts";
+import { decide, resolverDecision } from "./decision.ts";
 import { measureGas } from "./gas.ts";
 import { moduleFor } from "./module.ts";
-import { accountsOf, DeploymentFailedError, decide, deployModule, nodeOf, withInstantBlocks } from "./node.ts";
+import { accountsOf, DeploymentFailedError, deployModule, nodeOf, withInstantBlocks } from "./node.ts";
 import { type ConunParameters, ignitionParameters } from "./parameters.ts";
 import { httpProvider } from "./provider.ts";
 

@@ -5,9 +5,9 @@ import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { conunTokenAbi } from "../generated/abi/ConunToken.ts";
 import { localDollarAbi } from "../generated/abi/LocalDollar.ts";
 import { tokenSaleAbi } from "../generated/abi/TokenSale.ts";
-import { decisionTo, successorDecision } from "./decision.ts";
+import { decide, decisionTo, successorDecision } from "./decision.ts";
 import { ALLOCATIONS, economyModule, SALE_CON, saleModule } from "./economy.ts";
-import { type DevelopmentNode, decide, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
+import { type DevelopmentNode, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
 import { httpProvider } from "./provider.ts";
 
 const DAY = 86_400;

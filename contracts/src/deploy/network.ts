@@ -5,9 +5,9 @@ import { coinExchangeAbi } from "../generated/abi/CoinExchange.ts";
 import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { conunTokenAbi } from "../generated/abi/ConunToken.ts";
 import { parametersOf } from "../generated/parameters.ts";
-import { decisionTo } from "./decision.ts";
+import { decide, decisionTo } from "./decision.ts";
 import { deployWith } from "./deploy.ts";
-import { type DevelopmentNode, decide, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
+import { type DevelopmentNode, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
 import type { ConunParameters } from "./parameters.ts";
 import { listOf, type TakeoverPlan } from "./takeover.ts";
 

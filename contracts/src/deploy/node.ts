@@ -6,7 +6,6 @@ import {
   type IgnitionModule,
 } from "@nomicfoundation/ignition-core";
 import type { Address } from "../deployment.ts";
-import type { Decision } from "./decision.ts";
 import { packageArtifacts } from "./resolver.ts";
 
 /** Blocks of a development chain come at once: asking often costs nothing. */
@@ -81,16 +80,6 @@ export async function deployModule(
   }
   const found = new Map(Object.values(result.contracts).map(({ id, address }) => [id, address as Address]));
   return Object.fromEntries(Object.entries(module.results).map(([name, { id }]) => [name, found.get(id) as Address]));
-}
-
-/** Has the timelock, which has no delay, do something at once. */
-export async function decide(
-  node: DevelopmentNode,
-  timelock: Address,
-  decision: Decision,
-  proposer = node.deployer,
-): Promise<void> {
-  for (const data of [decision.schedule(0), decision.execute]) await send(node, { from: proposer, to: timelock, data });
 }
 
 /** Sends a transaction of an unlocked account and waits until it is mined. */

@@ -2,7 +2,7 @@
 import * as z from "zod/mini";
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
-import { refusalIn } from "./refusals.ts";
+import { refusalIn } from "../rpc/refusals.ts";
 
 export const DECISIONS_PATH = "/access/decisions";
 const TIMEOUT_MS = 90_000;

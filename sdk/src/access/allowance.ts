@@ -3,11 +3,11 @@ import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
 import { chainError } from "../errors/revert.ts";
+import { secretFor } from "../http/invitations.ts";
 import { ALLOWANCE_METHOD, type AllowanceGrant, type AllowancePurpose } from "../protocol/access.ts";
 import { sawBlock } from "../rpc/newest.ts";
 import { pollUntilFound } from "../rpc/poll.ts";
-import { secretFor } from "./invitations.ts";
-import { quotaErrorIn } from "./refusals.ts";
+import { quotaErrorIn } from "../rpc/refusals.ts";
 
 interface AllowanceRequest {
   readonly purpose: AllowancePurpose;

@@ -1,10 +1,10 @@
 import type { Client } from "../client/client.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
+import { accessHeaders } from "../http/invitations.ts";
 import type { UserUsage } from "../protocol/access.ts";
 import { type Address, sameAddress } from "../protocol/primitives.ts";
-import { accessHeaders } from "./invitations.ts";
-import { refusalIn } from "./refusals.ts";
+import { refusalIn } from "../rpc/refusals.ts";
 
 /** The path at which a validator serves the directory. `?market=ADDRESS` asks for the pool's number on that market. */
 export const DIRECTORY_PATH = "/access/directory";

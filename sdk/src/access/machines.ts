@@ -3,8 +3,8 @@ import type { JsonRpcApiProvider, Signer } from "ethers";
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import { chainError } from "../errors/revert.ts";
+import { quotaErrorIn } from "../rpc/refusals.ts";
 import { JOIN_METHOD } from "./methods.ts";
-import { quotaErrorIn } from "./refusals.ts";
 
 /** Like a host name. */
 export const MACHINE_NAME: RegExp = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,63}$/u;

@@ -5,9 +5,9 @@ import { chainError } from "../errors/revert.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
 import type { JobView } from "../requester/types/job-view.ts";
 import type { LongRun } from "../requester/types/long-run.ts";
+import { quotaErrorIn } from "../rpc/refusals.ts";
 import { type DirectoryUser, userWithAccount } from "./directory.ts";
 import { STOP_METHOD } from "./methods.ts";
-import { quotaErrorIn } from "./refusals.ts";
 
 /** A long run or a task stream may get further jobs at any time, so it stays stopped for this long. */
 export const STOPPED_SECONDS: number = 365 * 86_400;

@@ -1,7 +1,7 @@
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { USAGE_PATH, type UsageReport } from "../protocol/access.ts";
-import { refusalIn } from "./refusals.ts";
+import { refusalIn } from "../rpc/refusals.ts";
 
 const TIMEOUT_MS = 15_000;
 

@@ -1,6 +1,6 @@
 import type { Hex } from "@conun/vm";
+import { useValidatorProof } from "../http/invitations.ts";
 import { digestSigner, memberDigest, signerOfDigest } from "../storage/service/member-proof.ts";
-import { useValidatorProof } from "./invitations.ts";
 
 /** Seconds for which a proof is reused, and by which its time may differ from the receiver's clock. */
 const SECONDS = { reused: 60, valid: 600 } as const;

@@ -1,10 +1,10 @@
 import { deploymentOf } from "@conun/contracts";
 import { BrowserProvider, type Eip1193Provider, JsonRpcSigner, type Provider, type Signer } from "ethers";
 import { abortable } from "../abort.ts";
-import { useInvitation } from "../access/invitations.ts";
 import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
+import { useInvitation } from "../http/invitations.ts";
 import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
 import { hasMembers, OWN_CHAIN } from "../protocol/own-chain.ts";
 import { address } from "../protocol/primitives.ts";

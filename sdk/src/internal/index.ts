@@ -3,16 +3,15 @@
 
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
 export { DEFAULT_TERMS, POOL_TERMS } from "../access/default-terms.ts";
-export { usableWith } from "../access/invitations.ts";
 export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";
-export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
-export { threadHoursFigure, threadHoursOf, threadHoursText } from "../access/thread-hours.ts";
 export { backoffDelay } from "../backoff.ts";
 export { chainLag } from "../client/head.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { hasCode } from "../errors/has-code.ts";
+export { usableWith } from "../http/invitations.ts";
+export { fetchWithPin, isClearText, pinOf, pinPath } from "../http/pin.ts";
 export { plainLog } from "../logs/lines.ts";
 export { plainText } from "../members/list.ts";
 export { runOperation, stopWaitingOn } from "../outages/context.ts";
@@ -22,6 +21,7 @@ export { type RetryOptions, throughOutage } from "../outages/retry.ts";
 export { max, min, sum, totalSteps } from "../protocol/amounts.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { isBatchOver } from "../protocol/state.ts";
+export { threadHoursFigure, threadHoursOf, threadHoursText } from "../protocol/thread-hours.ts";
 export { RecentValues } from "../recent-values.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/plan/confirmable.ts";

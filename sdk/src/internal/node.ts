@@ -9,7 +9,6 @@ import type { uploadOutputs as upload } from "../node/files/upload.ts";
 import type { checkedResults } from "../requester/segments/links.ts";
 import type { readRecord } from "../requester/segments/record.ts";
 
-export { pinOfKey } from "../access/pinned-agent.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export type { StoredFile } from "../files/stored-file.ts";
 export {
@@ -20,6 +19,7 @@ export {
   streamingComparers,
   UNDELIVERED,
 } from "../files/stored-output.ts";
+export { pinOfKey } from "../http/pinned-agent.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export { clientOf, isProxy, isThisMachine } from "../node/client-address.ts";
 export { type ClientKey, Quota, RateLimit } from "../node/client-limits.ts";

@@ -103,6 +103,7 @@ export {
   ticketMessage,
 } from "../mailbox/protocol.ts";
 export { trustedPoolIn } from "../mailbox/trust.ts";
+export type { EscrowEvent, EscrowRange } from "../members/escrows.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { postRetry } from "../requester/children/retry.ts";
 export { continuesJob } from "../requester/children/retry-link.ts";
@@ -122,7 +123,6 @@ export { announce, peerKeySchema } from "../storage/http/holders.ts";
 export { fetchLoads } from "../storage/http/machine-loads.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export { ANNOUNCEMENT_LIMITS, type Announcement, signerOfAnnouncements } from "../storage/service/announcements.ts";
-export type { EscrowEvent, EscrowRange } from "../storage/service/escrows.ts";
 export {
   HEARTBEAT_SECONDS,
   type HeartbeatReport,
@@ -138,5 +138,9 @@ export {
   loadIn,
   type MachineLoad,
 } from "../storage/service/machine-load.ts";
-export { loadEscrows, loadParties, NetworkLookup } from "../storage/service/network-lookup.ts";
+export { NetworkLookup } from "../storage/service/network-lookup.ts";
 export { escrowFor, type Room } from "../storage/service/room.ts";
+
+/** They take much of the SDK, so they are loaded on first use. */
+export const loadEscrows = (): Promise<typeof import("../members/escrows.ts")> => import("../members/escrows.ts");
+export const loadParties = (): Promise<typeof import("../mailbox/parties.ts")> => import("../mailbox/parties.ts");

@@ -2,6 +2,7 @@
 
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
+export { findPosting, LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";
 export type { Lease } from "../mailbox/http.ts";
 export { countAudits } from "../protocol/audit-counts.ts";
 export { JobTree, STREAM_ROLES } from "../requester/children/tree.ts";
@@ -10,6 +11,7 @@ export { leasedBatches, leasesOf, mayBeLeased } from "../requester/track/leases.
 export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
+export { shortLine, someNames } from "../short-text.ts";
 export { Families } from "../status/families.ts";
 export type { ReportedRun } from "../status/followed-jobs.ts";
 export { type JobReport, JobReports } from "../status/job-reports.ts";
@@ -17,15 +19,14 @@ export { readStates } from "../status/job-states.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
 export { Names, readNames } from "../status/names.ts";
-export { findPosting, LOOK_BACK_BLOCKS, postingsIn } from "../status/postings.ts";
 export { type StatusOptions, StatusReader } from "../status/reader.ts";
-export { causeOfRefusal, describeReason, isRoutine } from "../status/reasons.ts";
-export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../status/report.ts";
+export { describeReason } from "../status/reasons.ts";
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
 export type { Cause } from "../status/runs.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
 export type { TaskTally } from "../status/tally.ts";
 export { liveClaims, liveLeases, stageText, sumCounts, taskCounts, unclaimedInHand } from "../status/tasks.ts";
-export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";
+export { causeOfRefusal, isRoutine } from "../storage/service/waiting-causes.ts";
+export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../storage/service/worker-report.ts";

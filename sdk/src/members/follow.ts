@@ -1,6 +1,6 @@
-import { extendInvitation, secretFor, usableWith, withdrawInvitation } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
+import { extendInvitation, secretFor, usableWith, withdrawInvitation } from "../http/invitations.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import { MemberPool } from "../rpc/members/pool.ts";
 import { membersIn, membersQuestion } from "./contract.ts";

@@ -1,4 +1,6 @@
 export { drawAllowance } from "../access/allowance.ts";
+export { getUsage } from "../access/usage.ts";
+export { actAsValidator, isCurrentProof, signerOfProof } from "../access/validator-proof.ts";
 export {
   accessHeaders,
   extendInvitation,
@@ -6,11 +8,9 @@ export {
   secretFor,
   useInvitation,
   withInvitation,
-} from "../access/invitations.ts";
-export { isInvitationRefused, refusalIn } from "../access/refusals.ts";
-export { getUsage } from "../access/usage.ts";
-export { actAsValidator, isCurrentProof, signerOfProof } from "../access/validator-proof.ts";
+} from "../http/invitations.ts";
 export type { MemberNotice } from "../rpc/pool.ts";
+export { isInvitationRefused, refusalIn } from "../rpc/refusals.ts";
 export { membersIn, membersQuestion } from "./contract.ts";
 export { type FindOptions, type FoundNetwork, findNetwork, type KnownNetwork } from "./find.ts";
 export { followMembers } from "./follow.ts";

@@ -1,9 +1,9 @@
 import { type Deployment, decodeUpgrade, deploymentOf, parseDeployment, type Upgrade } from "@conun/contracts";
 import { Network } from "ethers";
-import { refusalIn } from "../access/refusals.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { TEST_CHAINS } from "../protocol/rates.ts";
 import { postJson } from "../rpc/post.ts";
+import { refusalIn } from "../rpc/refusals.ts";
 import { parseAnswer } from "../rpc/transport.ts";
 import { membersIn, membersQuestion } from "./contract.ts";
 import { type NetworkMember, reachableMembers } from "./list.ts";

@@ -1,7 +1,7 @@
 import type { Deployment, Upgrade } from "@conun/contracts";
-import { PIN_MISMATCH } from "../access/pin-mismatch.ts";
-import { isInvitationRefused } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
+import { PIN_MISMATCH } from "../http/pin-mismatch.ts";
+import { isInvitationRefused } from "../rpc/refusals.ts";
 import type { NetworkMember } from "./list.ts";
 import { describe, listOf } from "./report.ts";
 

@@ -1,8 +1,8 @@
 // Invitations that have worked on this machine, so that a validator's plain URL or the network's name is enough later.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { requireTls, secretFor, useSavedSecret } from "../access/invitations.ts";
-import { isClearText } from "../access/pin.ts";
+import { requireTls, secretFor, useSavedSecret } from "../http/invitations.ts";
+import { isClearText } from "../http/pin.ts";
 import { writePrivate } from "./atomic.ts";
 import type { NetworkOptions } from "./networks.ts";
 import { conunPaths } from "./paths.ts";

@@ -1,5 +1,5 @@
 import { totalmem } from "node:os";
-import { CGROUP_ROOT, read } from "./containers/cgroup.ts";
+import { CGROUP_ROOT, read } from "./cgroup-files.ts";
 
 /** Bytes of this machine's memory, or the limit of this process's container or cgroups if that is lower. */
 export const usableMemory = (): number =>

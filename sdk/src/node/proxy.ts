@@ -1,9 +1,9 @@
 import type { Agent } from "node:http";
 import { FetchRequest } from "ethers";
 import { HttpsProxyAgent } from "https-proxy-agent";
-import { pinOf } from "../access/pin.ts";
-import { pinnedAgent, useTunnel } from "../access/pinned-agent.ts";
 import { basicAuthorization } from "../credentials.ts";
+import { pinOf } from "../http/pin.ts";
+import { pinnedAgent, useTunnel } from "../http/pinned-agent.ts";
 import { exemptLoopback, hasProxy, proxyFor } from "./proxy-settings.ts";
 import { openTunnel } from "./proxy-tunnel.ts";
 

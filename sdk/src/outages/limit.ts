@@ -1,5 +1,5 @@
-import { accessHeaders } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
+import { accessHeaders } from "../http/invitations.ts";
 
 /** A closed network usually has one server, whose reboot can take many minutes. */
 export const LAB_OUTAGE_SECONDS = 1_800;

@@ -1,11 +1,11 @@
 // A closed network's own pool. Load this on demand: most jobs have no pool.
 import { type Directory, getDirectory } from "../access/directory.ts";
-import { isInvitationRefused } from "../access/refusals.ts";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { outageLimit } from "../outages/limit.ts";
 import { holdRequest } from "../outages/requests.ts";
 import { isOutage } from "../outages/retry.ts";
+import { isInvitationRefused } from "../rpc/refusals.ts";
 
 /** A network that was opened again serves a client whose invitation has ended, but not its directory. */
 const readDirectory = (client: Client, signal?: AbortSignal): Promise<Directory | undefined> =>

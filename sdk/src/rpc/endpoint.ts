@@ -1,7 +1,7 @@
-import { isInvitationRefused } from "../access/refusals.ts";
 import { backoffDelay } from "../backoff.ts";
 import { headersOnly } from "./headers.ts";
 import { httpTransport } from "./http.ts";
+import { isInvitationRefused } from "./refusals.ts";
 import { SocketTransport } from "./socket.ts";
 import type { EndpointError, RpcAnswer, RpcPayload, Transport } from "./transport.ts";
 

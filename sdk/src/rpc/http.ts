@@ -1,9 +1,9 @@
-import { pinOf } from "../access/pin.ts";
-import { PIN_MISMATCH } from "../access/pin-mismatch.ts";
-import { refusalIn } from "../access/refusals.ts";
+import { pinOf } from "../http/pin.ts";
+import { PIN_MISMATCH } from "../http/pin-mismatch.ts";
 import { meaningOfStatus } from "./answers.ts";
 import { type Posted, postJson } from "./post.ts";
 import { ReadBatches } from "./read-batches.ts";
+import { refusalIn } from "./refusals.ts";
 import {
   EndpointError,
   parseAnswer,

@@ -1,8 +1,8 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { abortable } from "../abort.ts";
-import { accessHeaders } from "../access/invitations.ts";
-import { pinOf } from "../access/pin.ts";
 import { fetchWithCredentials } from "../credentials.ts";
+import { accessHeaders } from "../http/invitations.ts";
+import { pinOf } from "../http/pin.ts";
 
 /** What came back over HTTP. */
 export interface Posted {
@@ -29,7 +29,7 @@ export async function postJson(url: string, body: string, signal: AbortSignal): 
   }
   const pin = pinOf(url);
   if (http === undefined || pin === undefined || !/^https:[^@]*$/.test(url)) return postByFetch(url, body, signal);
-  const { agentFor } = await import("../access/pinned-fetch.ts");
+  const { agentFor } = await import("../http/pinned-fetch.ts");
   return postByNode(http, agentFor(pin), url, body, signal);
 }
 

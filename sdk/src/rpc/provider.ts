@@ -12,8 +12,8 @@ import {
   TransactionReceipt,
   type TransactionReceiptParams,
 } from "ethers";
-import { useInvitation } from "../access/invitations.ts";
 import { failure } from "../errors/failure.ts";
+import { useInvitation } from "../http/invitations.ts";
 import { RpcPool, type RpcPoolOptions } from "./pool.ts";
 import type { RpcAnswer } from "./transport.ts";
 

@@ -1,6 +1,7 @@
 /** Completes the job tree from manifests and older blocks, for readers that have no key and no local record. */
 import type { Client } from "../client/client.ts";
 import { newestBlock } from "../client/head.ts";
+import { findPosting, postingsIn } from "../history/postings.ts";
 import { isPrivate } from "../private/spec.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
@@ -9,12 +10,11 @@ import { idPrefixOf, retriedByDescription, retriedBySalt } from "../requester/ch
 import { JobTree, type Link, TASK_ROLES, type TreeJob } from "../requester/children/tree.ts";
 import { type CheckRecord, decodeRecord } from "../requester/pools/record.ts";
 import { readRecord } from "../requester/segments/record.ts";
+import { shortLine } from "../short-text.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
 import { isHttpAddress, parseManifestUri } from "../storage/manifest-uri.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
-import { findPosting, postingsIn } from "./postings.ts";
-import { shortLine } from "./text.ts";
 import type { JobRole } from "./types.ts";
 
 const MANIFEST_MS = { timeout: 4_000, retry: 60_000 } as const;

@@ -1,11 +1,11 @@
 import { isLab } from "../access/directory.ts";
-import { threadHoursText } from "../access/thread-hours.ts";
 import { getJob, getWorstCase } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
 import { formatCon } from "../protocol/amounts.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import { batchCount } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
+import { threadHoursText } from "../protocol/thread-hours.ts";
 import { stageOf } from "../requester/track/progress.ts";
 import type { Names } from "./names.ts";
 import { waitingReasons } from "./reasons.ts";

@@ -2,13 +2,13 @@
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
 import { mapAtOnce } from "../concurrent.ts";
+import { LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import { retriedBySalt } from "../requester/children/retry-link.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
 import type { Families } from "./families.ts";
 import type { Names } from "./names.ts";
 import { READS_AT_ONCE } from "./open-jobs.ts";
-import { LOOK_BACK_BLOCKS, postingsIn } from "./postings.ts";
 
 export class KnownPostings {
   readonly #client: Client;

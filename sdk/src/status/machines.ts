@@ -1,7 +1,7 @@
+import { shortLine, someNames } from "../short-text.ts";
 import { HEARTBEAT_SECONDS } from "../storage/service/heartbeat.ts";
-import type { WorkerReport } from "./report.ts";
+import type { WorkerReport } from "../storage/service/worker-report.ts";
 import type { HeardWorker } from "./roster.ts";
-import { shortLine, someNames } from "./text.ts";
 import type { Amount, HeldTasks, Machine, MachineState } from "./types.ts";
 
 export const isOff = ({ liveness, report }: HeardWorker): boolean =>

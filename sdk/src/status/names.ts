@@ -3,7 +3,7 @@ import { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 import type { Client } from "../client/client.ts";
 import { type Address, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
-import { shortLine, someNames } from "./text.ts";
+import { shortLine, someNames } from "../short-text.ts";
 
 const MAX_NAME = 80;
 

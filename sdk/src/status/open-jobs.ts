@@ -6,12 +6,12 @@ import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { EventReader } from "../client/events/reader.ts";
 import { contractEvents } from "../client/events/source.ts";
 import { mapAtOnce } from "../concurrent.ts";
+import { findPosting, LOOK_BACK_BLOCKS } from "../history/postings.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { getJobState } from "../requester/track/job-state.ts";
 import { isDone, isOver } from "../requester/track/progress.ts";
-import { findPosting, LOOK_BACK_BLOCKS } from "./postings.ts";
 
 /** Jobs whose batches one reading covers. */
 const MAX_OPEN_JOBS = 200;

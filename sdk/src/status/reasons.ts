@@ -1,11 +1,14 @@
 /** Why a job's tasks wait, by the workers' reports. Pure. */
+
+import { someNames } from "../short-text.ts";
 import { HEARTBEAT_SECONDS } from "../storage/service/heartbeat.ts";
+import type { WaitingCause } from "../storage/service/waiting-causes.ts";
+import { causeOfRefusal, isRoutine } from "../storage/service/waiting-causes.ts";
+import { reportedId } from "../storage/service/worker-report.ts";
 import { isOff, stateOf } from "./machines.ts";
 import type { Names } from "./names.ts";
-import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
-import { someNames } from "./text.ts";
-import type { BudgetShortage, WaitingCause, WaitingReason } from "./types.ts";
+import type { BudgetShortage, WaitingReason } from "./types.ts";
 
 /** In the order in which reasons are listed. */
 const WORDS: Readonly<Record<WaitingCause, string>> = {
@@ -34,31 +37,6 @@ const SHORTAGES: Readonly<Record<BudgetShortage, string>> = {
   unfunded: "the job's project has not paid enough yet",
   "used-up": "the budget is used up",
 };
-
-/** The workers' refusal codes of each cause. Any other code is `declined`. */
-const REFUSALS: readonly (readonly [WaitingCause, readonly string[]])[] = [
-  ["budget", ["budget-short"]],
-  ["starting", ["others-first", "not-drawn", "set-aside", "slots-taken", "all-done"]],
-  ["loading", ["preparing"]],
-  ["busy", ["waiting", "replaying"]],
-  ["reserved", ["reserved"]],
-  ["draining", ["draining"]],
-  ["containers-broken", ["containers-unavailable"]],
-  ["not-allowed", ["containers-off", "requester-refused", "requester-not-accepted"]],
-  ["memory", ["memory-too-large"]],
-  ["resources", ["resources-lacking"]],
-  ["excluded", ["excluded", "barred", "owner-in-batch"]],
-];
-
-const ROUTINE: readonly WaitingCause[] = ["starting", "loading", "busy", "reserved"];
-
-/** Whether a cause passes without anybody's help. */
-export const isRoutine = (cause: WaitingCause): boolean => ROUTINE.includes(cause);
-
-export function causeOfRefusal(refusal: string | undefined): WaitingCause {
-  if (refusal === undefined) return "starting";
-  return REFUSALS.find(([, codes]) => codes.includes(refusal))?.[0] ?? "declined";
-}
 
 function causeAt(
   worker: HeardWorker,

@@ -8,8 +8,8 @@ import { getPoolWorkers } from "../pools/workers.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 import { fetchHeartbeats } from "../storage/http/heartbeats.ts";
 import { type Liveness, livenessOf, newestReport } from "../storage/service/heartbeat.ts";
+import { decodeReport, type WorkerReport } from "../storage/service/worker-report.ts";
 import type { Names } from "./names.ts";
-import { decodeReport, type WorkerReport } from "./report.ts";
 
 /** Members and profiles change rarely, and take two requests for each member. */
 const KEEP_MS = 15_000;

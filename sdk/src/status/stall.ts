@@ -2,9 +2,11 @@
 import { isLab } from "../access/directory.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobState } from "../protocol/state.ts";
+import type { WaitingCause } from "../storage/service/waiting-causes.ts";
+import { isRoutine } from "../storage/service/waiting-causes.ts";
 import type { Names } from "./names.ts";
-import { describeReason, isRoutine } from "./reasons.ts";
-import type { WaitingCause, WaitingReason } from "./types.ts";
+import { describeReason } from "./reasons.ts";
+import type { WaitingReason } from "./types.ts";
 
 /** A machine that gives no reason may be loading a large image. */
 const PATIENCE_SECONDS = { refused: 10, unexplained: 180 } as const;

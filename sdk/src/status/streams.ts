@@ -4,6 +4,7 @@ import type { PostedJob } from "../client/events/jobs.ts";
 import type { BlockHead } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
+import { LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";
 import { isStreamOpen } from "../mailbox/open-stream.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import type { TreeJob } from "../requester/children/tree.ts";
@@ -12,7 +13,6 @@ import { streamKeyOf } from "../requester/track/stream-link.ts";
 import { readStates } from "./job-states.ts";
 import type { Names } from "./names.ts";
 import type { OpenJobs } from "./open-jobs.ts";
-import { LOOK_BACK_BLOCKS, postingsIn } from "./postings.ts";
 import { sumCounts, taskCounts } from "./tasks.ts";
 import type { QueuedJob } from "./types.ts";
 

@@ -7,8 +7,8 @@ import { batchRange } from "../protocol/spec.ts";
 import type { AssignmentState, BatchState, JobState } from "../protocol/state.ts";
 import { holdersIn } from "../requester/track/liveness.ts";
 import { isOver, type Progress, progressWithLeases, type Stage, stageOf } from "../requester/track/progress.ts";
+import { reportedId } from "../storage/service/worker-report.ts";
 import { currentReport, isOff } from "./machines.ts";
-import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
 import type { QueuedJob } from "./types.ts";
 

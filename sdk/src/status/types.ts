@@ -1,5 +1,7 @@
 /** The machines and the queue of a network, as `conun status` and the web app show them. All text is on one line, and clean. */
+
 import type { Address, JobId } from "../protocol/primitives.ts";
+import type { WaitingCause } from "../storage/service/waiting-causes.ts";
 
 /**
  * `loading`: it holds no task, and downloads or unpacks an image.
@@ -49,26 +51,6 @@ export interface Machine {
   readonly mounts?: readonly string[];
   readonly running: readonly HeldTasks[];
 }
-
-/** `declined` is any other refusal of a worker; `no-report` is a machine that gives no reason. */
-export type WaitingCause =
-  | "budget"
-  | "no-machines"
-  | "starting"
-  | "loading"
-  | "busy"
-  | "reserved"
-  | "owner-present"
-  | "paused"
-  | "draining"
-  | "off"
-  | "containers-broken"
-  | "not-allowed"
-  | "memory"
-  | "resources"
-  | "excluded"
-  | "declined"
-  | "no-report";
 
 /** `reserved` passes when other batches are paid, and `unfunded` when the job's project pays. */
 export type BudgetShortage = "reserved" | "unfunded" | "used-up";

@@ -1,4 +1,4 @@
-import { withoutInvitation } from "../access/invitations.ts";
+import { withoutInvitation } from "../http/invitations.ts";
 import { parseCid } from "./cid.ts";
 import { storageError } from "./errors.ts";
 

@@ -1,5 +1,5 @@
-import { useInvitation } from "../access/invitations.ts";
 import { failure } from "../errors/failure.ts";
+import { useInvitation } from "../http/invitations.ts";
 import { anyMember } from "./http/group.ts";
 import { httpStorage } from "./http/http-storage.ts";
 import { isHttpAddress } from "./manifest-uri.ts";

@@ -1,11 +1,11 @@
 import type { Provider, Signer } from "ethers";
 import pLimit from "p-limit";
 import { abortable, sleep } from "../abort.ts";
-import { isInvitationRefused, quotaErrorIn } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import { silenceOf } from "../errors/revert.ts";
 import { max } from "../protocol/amounts.ts";
 import { type Address, address } from "../protocol/primitives.ts";
+import { isInvitationRefused, quotaErrorIn } from "../rpc/refusals.ts";
 import { steadyNow } from "../steady-time.ts";
 import { GAS_JITTER, type Mined, TxChain } from "./chain.ts";
 import { firstFees, ownFees, raisedFees } from "./fees.ts";

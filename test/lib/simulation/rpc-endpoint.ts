@@ -3,7 +3,7 @@ import { EventEmitter, once } from "node:events";
 import http, { type RequestOptions } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { withdrawInvitation } from "../../../sdk/src/access/invitations.ts";
+import { withdrawInvitation } from "../../../sdk/src/http/invitations.ts";
 import { inCurrentProcess, whenScheduled } from "./process.ts";
 
 type Answerer = (body: string) => Promise<string>;

@@ -10,7 +10,7 @@ import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes"
 import { contentCid } from "@conun/sdk/storage";
 import { expect } from "chai";
 import { countedService, libraryIn, publishJob } from "../../../bench/scale/origin.ts";
-import { withdrawInvitation } from "../../../sdk/src/access/invitations.ts";
+import { withdrawInvitation } from "../../../sdk/src/http/invitations.ts";
 import { imageConfig } from "../../../sdk/src/node/containers/layout.ts";
 import { encryptBlob } from "../../../sdk/src/private/blobs.ts";
 import { containerBench, layerOf, MIB } from "../../../sdk/test/support/containers.ts";

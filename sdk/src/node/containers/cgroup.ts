@@ -1,22 +1,13 @@
-import { existsSync, type FSWatcher, readFileSync, watch, writeFileSync } from "node:fs";
+import { existsSync, type FSWatcher, watch, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { CGROUP_ROOT, read } from "../cgroup-files.ts";
 
-export const CGROUP_ROOT = "/sys/fs/cgroup";
 const MAX_FREEZE_WAIT_MS = 10_000;
 /** The period of the quota that Podman sets for `--cpus`. */
 const CPU_PERIOD_MICROSECONDS = 100_000;
 
 export const hasUnifiedCgroups = (): boolean => existsSync(join(CGROUP_ROOT, "cgroup.controllers"));
-
-/** A file's text; empty once the process or the group is gone. */
-export function read(...path: string[]): string {
-  try {
-    return readFileSync(join(...path), "utf8");
-  } catch {
-    return "";
-  }
-}
 
 /** The value after `key` in a file of counters, or the file's only value. NaN if there is none. */
 const counter = (folder: string, file: string, key?: string): number => counterIn(read(folder, file), key);

@@ -1,7 +1,8 @@
 import { closeSync, existsSync } from "node:fs";
 import { Socket } from "node:net";
 import { basename, dirname, join } from "node:path";
-import { CGROUP_ROOT, type Cgroup } from "./cgroup.ts";
+import { CGROUP_ROOT } from "../cgroup-files.ts";
+import type { Cgroup } from "./cgroup.ts";
 import { DetachedSentinel, REPORT_DESCRIPTOR } from "./detached-sentinel.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
 import { removeSmallFolder } from "./folders.ts";

@@ -4,7 +4,8 @@ import { buffer } from "node:stream/consumers";
 import { HostFailure } from "@conun/vm";
 import { packTar } from "modern-tar";
 import { type LocalImage, MEDIA_TYPES, memoryBlob } from "../images/image.ts";
-import { type LayerEntries, packLayer } from "../images/layers.ts";
+import { packLayer } from "../images/layers.ts";
+import type { LayerEntries } from "../packages/entries.ts";
 import { execute, findProgram, hostPlatform } from "./host.ts";
 import { imageConfig } from "./layout.ts";
 

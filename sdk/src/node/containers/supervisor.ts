@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { HostFailure } from "@conun/vm";
-import { read } from "./cgroup.ts";
+import { read } from "../cgroup-files.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
 import type { Launch } from "./launch.ts";
 import type { Sentinel } from "./sentinel.ts";

@@ -13,7 +13,8 @@ import {
 } from "node:fs";
 import { rmdir } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join } from "node:path";
-import { CGROUP_ROOT, Cgroup, hasUnifiedCgroups } from "./cgroup.ts";
+import { CGROUP_ROOT } from "../cgroup-files.ts";
+import { Cgroup, hasUnifiedCgroups } from "./cgroup.ts";
 import { latestEntries } from "./environment.ts";
 import type { LaunchSpec } from "./launch.ts";
 import { unescapeMountField } from "./mounts.ts";

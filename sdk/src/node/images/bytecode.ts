@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
 import type { Following } from "../packages/progress.ts";
-import { runTool } from "./tools.ts";
+import { runTool } from "../packages/tools.ts";
 
 /**
  * Layers have no file times, so bytecode is marked as never stale (PEP 552). Bytecode that a package brought along is reused if

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { folderOnce } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
+import { runTool, type ToolOptions } from "../packages/tools.ts";
 import { withoutSecrets } from "../requirements/declared.ts";
 import { GLIBC } from "./base.ts";
 import type { ImagePlatform } from "./image.ts";
 import { withLock } from "./lock.ts";
 import { findMicromamba } from "./micromamba.ts";
-import { runTool, type ToolOptions } from "./tools.ts";
 
 export const PREFIX = "/opt/conda";
 export const CONDA_FORGE = "conda-forge";

@@ -1,11 +1,11 @@
 // Turns an installed conda environment into the contents of layers.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import { type Distribution, distributionOf, METADATA } from "./base.ts";
 import { PREFIX } from "./conda-install.ts";
 import type { LayerContent } from "./layer-cache.ts";
 import { byPackage, entriesOfGroup, groupPackages, MAX_PACKAGE_LAYERS } from "./layer-groups.ts";
-import { entriesBelow, type LayerEntries } from "./layers.ts";
 import { SYSTEM_LIBRARIES } from "./system-layers.ts";
 
 /** Records of this machine, manuals and translations. */

@@ -2,12 +2,13 @@ import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { SCANNED_BYTES, SecretScan } from "../../scripts/secrets.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
+import type { LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ListedFile, listFiles } from "../scripts/folder.ts";
 import type { FileLayout } from "./file-places.ts";
 import { describeKeptTimes, findReaderOfTimes } from "./file-times.ts";
 import { fileStream, MAX_IMAGE_BYTES } from "./image.ts";
-import type { Layer, LayerEntries } from "./layers.ts";
+import type { Layer } from "./layers.ts";
 import { streamedLayer } from "./streamed-layer.ts";
 
 /**

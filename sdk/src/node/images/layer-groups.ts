@@ -2,7 +2,8 @@
 
 import { totalSize } from "../../sizes.ts";
 import { digestOf } from "../packages/download.ts";
-import { type LayerEntries, sizeOf } from "./layers.ts";
+import type { LayerEntries } from "../packages/entries.ts";
+import { sizeOf } from "./layers.ts";
 
 /** For conda's packages and for PyPI's, each. Every layer slows a container's start and its search for files. */
 export const MAX_PACKAGE_LAYERS = 40;

@@ -1,31 +1,13 @@
 // Reproducible layers: sorted entries, owned by root, readable by all, with one fixed time.
-import { readdir, readFile, readlink, stat } from "node:fs/promises";
-import { join, posix } from "node:path";
+
+import { readFile } from "node:fs/promises";
+import { posix } from "node:path";
 import { type Duplex, pipeline, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
 import { createTarPacker, type TarHeader, type TarPackController } from "modern-tar";
+import type { LayerEntries, LayerEntry, SourceFile } from "../packages/entries.ts";
 import { type ByteStream, Digester, fileStream, type LocalBlob, MEDIA_TYPES, memoryBlob } from "./image.ts";
-
-/** A file on this machine. */
-export interface SourceFile {
-  readonly path: string;
-  readonly size: number;
-  readonly isExecutable?: boolean;
-  /** In place of the time of the whole layer. */
-  readonly mtimeMs?: number | undefined;
-}
-
-export type LayerEntry =
-  | SourceFile
-  | { readonly bytes: Uint8Array }
-  | { readonly link: string }
-  /** A hard link to a file of the same layer. */
-  | { readonly sameAs: string }
-  | { readonly isFolder: true };
-
-/** By their paths in the image, without a leading slash. Folders follow from these paths. */
-export type LayerEntries = Map<string, LayerEntry>;
 
 export interface Layer extends LocalBlob {
   /** The digest of the uncompressed layer. */
@@ -36,26 +18,6 @@ const CHUNK_BYTES = 2 ** 20;
 const PACKAGE_TIME = new Date(0);
 
 export const textEntry = (text: string): LayerEntry => ({ bytes: Buffer.from(text) });
-
-/** The files and links below a folder, by their relative paths. `skips` is also asked for folders. */
-export async function entriesBelow(root: string, skips: (name: string) => boolean): Promise<LayerEntries> {
-  const entries: LayerEntries = new Map();
-  const folders = [""];
-  for (const folder of folders) {
-    for (const entry of await readdir(join(root, folder), { withFileTypes: true })) {
-      const name = posix.join(folder, entry.name);
-      const path = join(root, name);
-      if (skips(name)) continue;
-      if (entry.isDirectory()) folders.push(name);
-      else if (entry.isSymbolicLink()) entries.set(name, { link: await readlink(path) });
-      else {
-        const { mode, size } = await stat(path);
-        entries.set(name, { path, size, isExecutable: (mode & 0o100) !== 0 });
-      }
-    }
-  }
-  return entries;
-}
 
 /** @param onShare Called with the share of the bytes that are packed. */
 export async function* packLayer(

@@ -8,8 +8,8 @@ import { download, type Location } from "../packages/download.ts";
 import { folderOnce } from "../packages/folders.ts";
 import { mirrorAt, urlIn } from "../packages/mirrors.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
+import { runTool } from "../packages/tools.ts";
 import { satisfies } from "../requirements/versions.ts";
-import { runTool } from "./tools.ts";
 
 /** The first version that can skip the installation scripts of packages. */
 const VERSION = "2.9.0";

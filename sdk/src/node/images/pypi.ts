@@ -2,10 +2,13 @@
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { MAX_LAYERS } from "../../runtimes/container-program.ts";
+import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
+import { runTool } from "../packages/tools.ts";
 import { normalized, type Requirement, withoutSecrets } from "../requirements/declared.ts";
 import { checkLocalPaths } from "../requirements/differences.ts";
 import { withSources } from "../requirements/selection.ts";
+import { findUv } from "../requirements/uv.ts";
 import { installWithUv, LOCAL_FILES, type Site } from "../requirements/uv-install.ts";
 import { hashesOfWheels, keyOf, unpinnedWheels } from "../requirements/uv-key.ts";
 import type { UvRequest } from "../requirements/uv-run.ts";
@@ -18,10 +21,8 @@ import { type Steering, steeringsFor } from "./cuda.ts";
 import { INSTALLED_FAILED, type JobEnvironment, reproduce, torchFlags } from "./installed.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import { byPackage, entriesOfGroup, groupPackages, MAX_PACKAGE_LAYERS } from "./layer-groups.ts";
-import { entriesBelow, type Layer, type LayerEntries, textEntry } from "./layers.ts";
+import { type Layer, textEntry } from "./layers.ts";
 import { systemLibrariesOf } from "./system-libraries.ts";
-import { runTool } from "./tools.ts";
-import { findUv } from "./uv.ts";
 
 export const SITE = "/opt/site";
 

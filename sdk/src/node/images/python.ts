@@ -3,6 +3,7 @@ import { basename, dirname } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
 import { decodeText, encodingOf } from "../../scripts/text.ts";
+import type { LayerEntries } from "../packages/entries.ts";
 import {
   findDeclaration,
   reviewDeclaration,
@@ -20,7 +21,7 @@ import { placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
-import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
+import { memoryLayer, textEntry } from "./layers.ts";
 import { modelLayers } from "./models/layers.ts";
 import { packageLayers } from "./package-layers.ts";
 import { readScript } from "./script.ts";

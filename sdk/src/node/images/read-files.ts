@@ -1,7 +1,9 @@
 // The files of this machine that an installer has read, by their content. Cached layers are valid while these stay the same.
-import { readdir, stat } from "node:fs/promises";
+
+import { stat } from "node:fs/promises";
 import { describeFile } from "../files/describe.ts";
 import { digestOf } from "../packages/download.ts";
+import { wheelsIn } from "../requirements/wheel-folder.ts";
 
 /** By absolute path. A folder stands for the names of the wheels in it, and a missing file has an empty digest. */
 export type FileDigests = Readonly<Record<string, string>>;
@@ -28,12 +30,6 @@ export async function digestsOf(
 export async function areUnchanged(digests: FileDigests, signal: AbortSignal | undefined): Promise<boolean> {
   for (const [path, digest] of Object.entries(digests)) if ((await digestAt(path, signal)) !== digest) return false;
   return true;
-}
-
-/** Empty for what is no folder. */
-export async function wheelsIn(folder: string): Promise<string[]> {
-  const names = await readdir(folder).catch(() => []);
-  return names.filter((name) => name.endsWith(".whl")).sort();
 }
 
 async function digestAt(path: string, signal: AbortSignal | undefined): Promise<string> {

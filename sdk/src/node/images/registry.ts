@@ -4,12 +4,12 @@ import { dirname, join } from "node:path";
 import { touch } from "../last-use.ts";
 import { folderOnce } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
+import { runTool } from "../packages/tools.ts";
 import { hostEnvironment } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { removeUnused } from "./layer-cache.ts";
 import { withLock } from "./lock.ts";
 import type { Reference } from "./reference.ts";
-import { runTool } from "./tools.ts";
 
 const CRANE_VERSION = "0.21";
 const CRANE_PATHS = ["bin/crane", "bin/crane.exe", "Library/bin/crane.exe"];

@@ -1,11 +1,12 @@
 // A Python beside an environment. Snakemake's wrappers need one, and most of their pinned lists have none.
 import { join } from "node:path";
+import { entriesBelow } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { compileBytecode } from "./bytecode.ts";
 import { hostPython, installForImage } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
-import { entriesBelow, type Layer } from "./layers.ts";
+import type { Layer } from "./layers.ts";
 
 /** The Snakemake plugin knows this folder, and writes this comment into an environment file. */
 const SIDE = "/opt/side";

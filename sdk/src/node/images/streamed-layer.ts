@@ -1,9 +1,10 @@
 import type { Stats } from "node:fs";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
+import type { LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ByteStream, FILE_TIME, MEDIA_TYPES, measure } from "./image.ts";
-import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
+import { type Layer, packLayer } from "./layers.ts";
 import { hasSettled, readRecord, writeRecord } from "./records.ts";
 
 const measuredSchema = z.object({ digest: z.string(), size: z.int() });

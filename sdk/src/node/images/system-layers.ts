@@ -1,12 +1,13 @@
 // What conda packages and wheels expect of a Linux system. It is resolved apart from them, so that their pins cannot conflict with it.
 import { join } from "node:path";
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
+import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { GLIBC } from "./base.ts";
 import { installForImage, PREFIX, TARGETS } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
-import { entriesBelow, type Layer, type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
+import { type Layer, memoryLayer, textEntry } from "./layers.ts";
 import { AWAIT_IN_BASH } from "./lingering.ts";
 import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
 

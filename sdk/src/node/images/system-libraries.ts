@@ -1,7 +1,7 @@
 // Finds the libraries that wheels link to and do not bring along.
 import { open } from "node:fs/promises";
 import { posix } from "node:path";
-import type { LayerEntries, SourceFile } from "./layers.ts";
+import type { LayerEntries, SourceFile } from "../packages/entries.ts";
 
 /** What wheels may expect of a system (PEP 599) and a small image lacks, each with its package of conda-forge. */
 export const OPTIONAL_LIBRARIES: ReadonlyMap<string, string> = new Map([

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { ENGINES } from "../../scripts/engines.ts";
-import { entriesBelow } from "../images/layers.ts";
+import { entriesBelow } from "../packages/entries.ts";
 import { withFolder } from "../packages/folders.ts";
 import { pipSourceSettings } from "../packages/mirrors.ts";
 import type { Following } from "../packages/progress.ts";

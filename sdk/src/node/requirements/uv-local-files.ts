@@ -3,11 +3,11 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse } from "smol-toml";
-import { wheelsIn } from "../images/read-files.ts";
 import { normalized, withVariables } from "./declared.ts";
 import { distributionOf } from "./pip.ts";
 import { compileWithUv, type UvOptions, type UvRequest } from "./uv-run.ts";
 import { stringsIn } from "./uv-settings.ts";
+import { wheelsIn } from "./wheel-folder.ts";
 
 const LOCATION = /^--(?:(?:extra-)?index-url|find-links) (.+)$/gm;
 const INDEX_PAGE = "index.html";

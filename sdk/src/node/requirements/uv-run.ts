@@ -4,12 +4,12 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stringify } from "smol-toml";
 import { failure } from "../../errors/failure.ts";
-import { runTool, type ToolOptions } from "../images/tools.ts";
-import { findUv, indexVariables } from "../images/uv.ts";
 import { withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
+import { runTool, type ToolOptions } from "../packages/tools.ts";
 import { withoutSecrets } from "./declared.ts";
 import { type Provided, writePlaceholders } from "./placeholders.ts";
+import { findUv, indexVariables } from "./uv.ts";
 import { hasDefaultIndex, type UvSettings } from "./uv-settings.ts";
 
 export interface UvRequest {

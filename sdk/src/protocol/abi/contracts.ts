@@ -1,4 +1,15 @@
-import type * as all from "@conun/contracts";
+import type {
+  conunGovernorAbi,
+  conunTimelockAbi,
+  conunVotesAbi,
+  feeSplitterAbi,
+  researchFundAbi,
+  takeoverAbi,
+  tokenSaleAbi,
+  treasuryAbi,
+  vestingVaultAbi,
+  vetoAbi,
+} from "@conun/contracts";
 import {
   conunTokenAbi,
   disputeGameAbi,
@@ -25,16 +36,16 @@ export const abis = {
 
 /** The ABIs of the token's economy: `@conun/sdk/economy` brings them, and nobody else has to load them. */
 export interface EconomyAbis {
-  readonly splitter: typeof all.feeSplitterAbi;
-  readonly research: typeof all.researchFundAbi;
-  readonly treasury: typeof all.treasuryAbi;
-  readonly sale: typeof all.tokenSaleAbi;
-  readonly vault: typeof all.vestingVaultAbi;
-  readonly takeover: typeof all.takeoverAbi;
-  readonly votes: typeof all.conunVotesAbi;
-  readonly governor: typeof all.conunGovernorAbi;
-  readonly timelock: typeof all.conunTimelockAbi;
-  readonly veto: typeof all.vetoAbi;
+  readonly splitter: typeof feeSplitterAbi;
+  readonly research: typeof researchFundAbi;
+  readonly treasury: typeof treasuryAbi;
+  readonly sale: typeof tokenSaleAbi;
+  readonly vault: typeof vestingVaultAbi;
+  readonly takeover: typeof takeoverAbi;
+  readonly votes: typeof conunVotesAbi;
+  readonly governor: typeof conunGovernorAbi;
+  readonly timelock: typeof conunTimelockAbi;
+  readonly veto: typeof vetoAbi;
 }
 
 /** A contract of CONUN that the SDK calls. */

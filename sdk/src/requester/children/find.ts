@@ -1,8 +1,8 @@
 /** Reads a job's tree from the chain, whichever process has posted its children. All lists are oldest first. */
 
 import type { PostedJob } from "../../client/events/jobs.ts";
+import { postingsIn } from "../../history/postings.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
-import { postingsIn } from "../../status/postings.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { FEW_TASKS } from "../plan/unmeasured.ts";
 import type { JobView } from "../types/job-view.ts";

@@ -1,8 +1,8 @@
 import type { Address } from "../../protocol/primitives.ts";
-import { decodeReport } from "../../status/report.ts";
 import { fetchHeartbeats } from "../../storage/http/heartbeats.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import { livenessOf, newestReport } from "../../storage/service/heartbeat.ts";
+import { decodeReport } from "../../storage/service/worker-report.ts";
 
 /** The workers that are offline, or report that they take no work now. One of which nothing is known is not absent. */
 export async function absentAmong(

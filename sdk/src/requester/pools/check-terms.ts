@@ -3,7 +3,7 @@ import { max, min, sum } from "../../protocol/amounts.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { shortLine } from "../../status/text.ts";
+import { shortLine } from "../../short-text.ts";
 import type { Connection } from "../children/connection.ts";
 import { leftOf } from "../children/funds.ts";
 import { sameName, sameSettings } from "../children/same.ts";

@@ -1,7 +1,8 @@
 /** The types of a request's values, and how each is read from text. */
-import { weiOfThreadHours } from "../../access/thread-hours.ts";
+
 import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
+import { weiOfThreadHours } from "../../protocol/thread-hours.ts";
 import { MODEL_NAME } from "../../runtimes/model-name.ts";
 import { MOUNT_NAME } from "../../runtimes/mount-name.ts";
 import { CONFIDENCE_EXPECTED, isConfidence } from "../verify/confidence.ts";

@@ -1,6 +1,6 @@
 /** What a job is called if its requester gives no name. */
 import { decodeContainerProgram } from "../../runtimes/container-program.ts";
-import { shortLine } from "../../status/text.ts";
+import { shortLine } from "../../short-text.ts";
 import { type LoadedProgram, UNNAMED } from "../plan/program.ts";
 
 const MAX_LENGTH = 80;

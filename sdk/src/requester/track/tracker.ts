@@ -1,11 +1,11 @@
 import { abortable } from "../../abort.ts";
-import { accessHeaders } from "../../access/invitations.ts";
 import type { Client } from "../../client/client.ts";
 import { SHALLOW } from "../../client/events/depth.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
+import { accessHeaders } from "../../http/invitations.ts";
 import { operations } from "../../outages/operation.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";

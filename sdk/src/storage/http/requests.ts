@@ -1,8 +1,8 @@
 import { concat } from "@conun/vm";
 import { sleep } from "../../abort.ts";
-import { accessHeaders } from "../../access/invitations.ts";
-import { fetchWithPin } from "../../access/pin.ts";
 import { backoffDelay } from "../../backoff.ts";
+import { accessHeaders } from "../../http/invitations.ts";
+import { fetchWithPin } from "../../http/pin.ts";
 import { OUTPUTS_HEADER } from "../../protocol/access.ts";
 import type { BlockSource } from "../blocks/source.ts";
 import { MAX_BLOCK_BYTES } from "../cid.ts";

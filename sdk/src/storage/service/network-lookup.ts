@@ -3,10 +3,6 @@ import type { Client } from "../../client/client.ts";
 import type { AssignmentLookup } from "./assignments.ts";
 import type { RelayNetwork } from "./types.ts";
 
-/** It takes much of the SDK, so it is loaded on first use. */
-export const loadEscrows = (): Promise<typeof import("./escrows.ts")> => import("./escrows.ts");
-export const loadParties = (): Promise<typeof import("../../mailbox/parties.ts")> => import("../../mailbox/parties.ts");
-
 /** Asks the chain of a service's relay who holds a slot. It connects on first use, and again after an upgrade. */
 export class NetworkLookup {
   readonly #networkOf: () => RelayNetwork | Promise<RelayNetwork>;

@@ -1,7 +1,7 @@
 // What the worker reads from a task's processes, and sends to them.
 import { constants } from "node:fs";
 import { readdir, readlink, stat } from "node:fs/promises";
-import { read } from "../cgroup.ts";
+import { read } from "../../cgroup-files.ts";
 
 /** In a built image, Python then flushes standard output after each line, and stops handling the signal. */
 export const FLUSH_SIGNAL = 61;

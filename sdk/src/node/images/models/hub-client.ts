@@ -5,9 +5,9 @@ import * as z from "zod/mini";
 import { failure } from "../../../errors/failure.ts";
 import { folderOnce, withFolder } from "../../packages/folders.ts";
 import type { Following } from "../../packages/progress.ts";
+import { runTool } from "../../packages/tools.ts";
+import { findUv, indexVariables } from "../../requirements/uv.ts";
 import { hostPython } from "../conda-install.ts";
-import { runTool } from "../tools.ts";
-import { findUv, indexVariables } from "../uv.ts";
 
 const VERSION = "2.9.0";
 const PYTHON = "3.12";

@@ -1,8 +1,9 @@
 // A layer for each model, laid out as the cache of Hugging Face's client: docs/design/images.md, "Models".
 import { failure } from "../../../errors/failure.ts";
+import type { LayerEntries } from "../../packages/entries.ts";
 import type { Declaration } from "../../requirements/declared.ts";
 import { warn } from "../../requirements/differences.ts";
-import { type Layer, type LayerEntries, textEntry } from "../layers.ts";
+import { type Layer, textEntry } from "../layers.ts";
 import type { ContainerBuildOptions } from "../options.ts";
 import { streamedLayer } from "../streamed-layer.ts";
 import type { Listing } from "./hub-client.ts";

@@ -1,7 +1,7 @@
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { accessRefusalIn, QUOTA_ERROR } from "../protocol/access.ts";
-import { rpcErrorIn } from "../rpc/answers.ts";
+import { rpcErrorIn } from "./answers.ts";
 
 /** `INVITATION_REFUSED` if a response is a validator's refusal to admit the caller. */
 export function refusalIn(status: number, header: (name: string) => string | null | undefined): ConunError | undefined {

@@ -1,8 +1,8 @@
 /** What a worker says of itself with its heartbeats: `docs/reference/storage.md`, "Heartbeats". */
 import * as z from "zod/mini";
-import { MAX_REPORT_BYTES } from "../storage/service/heartbeat.ts";
-import type { MachineLoad } from "../storage/service/machine-load.ts";
-import { shortLine } from "./text.ts";
+import { shortLine } from "../../short-text.ts";
+import { MAX_REPORT_BYTES } from "./heartbeat.ts";
+import type { MachineLoad } from "./machine-load.ts";
 
 const MAX_TEXT = 200;
 

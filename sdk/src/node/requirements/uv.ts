@@ -6,7 +6,7 @@ import { folderOnce } from "../packages/folders.ts";
 import { type Mirror, pypiMirrors } from "../packages/mirrors.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
 import { fetchFromPypi } from "../packages/pypi.ts";
-import { isInstalled } from "./tools.ts";
+import { isInstalled } from "../packages/tools.ts";
 
 const VERSION = "0.13.13";
 /** The wheels that uv's makers publish on PyPI, by Node's platform and architecture. */

@@ -1,16 +1,16 @@
 // What a storage group reads from the chain: which jobs and payout lists name which content, and what money they have.
 import { toUtf8String, Utf8ErrorFuncs } from "ethers";
-import type { Client } from "../../client/client.ts";
-import { earlierClients } from "../../client/earlier.ts";
-import { eventRanges, type LogSpan, logRanges } from "../../client/events/logs.ts";
-import { newestBlock } from "../../client/head.ts";
-import { readContract } from "../../client/read.ts";
-import { mapAtOnce } from "../../concurrent.ts";
-import { accountOf, listsContract } from "../../pay/lists/chain.ts";
-import { type Hex, type JobId, sameAddress } from "../../protocol/primitives.ts";
+import type { Client } from "../client/client.ts";
+import { earlierClients } from "../client/earlier.ts";
+import { eventRanges, type LogSpan, logRanges } from "../client/events/logs.ts";
+import { newestBlock } from "../client/head.ts";
+import { readContract } from "../client/read.ts";
+import { mapAtOnce } from "../concurrent.ts";
+import { accountOf, listsContract } from "../pay/lists/chain.ts";
+import { type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 
-export { decodeHead } from "../../pay/lists/format.ts";
-export { linksCidOf } from "../../requester/segments/links.ts";
+export { decodeHead } from "../pay/lists/format.ts";
+export { linksCidOf } from "../requester/segments/links.ts";
 
 const READS_AT_ONCE = 8;
 

@@ -1,7 +1,7 @@
 /** In a lab, amounts are thread-hours: what their CON buy at the reference price. A GPU counts as several threads. */
-import { CON, con } from "../protocol/amounts.ts";
-import { referencePriceOf } from "../protocol/network-prices.ts";
-import { pricePerHour } from "../protocol/speeds.ts";
+import { CON, con } from "./amounts.ts";
+import { referencePriceOf } from "./network-prices.ts";
+import { pricePerHour } from "./speeds.ts";
 
 const LEAST_SHOWN = 0.01;
 

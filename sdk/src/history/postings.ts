@@ -4,8 +4,8 @@ import type { Client } from "../client/client.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { eventsNamed, type LogSpan } from "../client/events/logs.ts";
 import { newestBlock } from "../client/head.ts";
-import { firstBlockSince } from "../history/first-block.ts";
 import type { Address, JobId } from "../protocol/primitives.ts";
+import { firstBlockSince } from "./first-block.ts";
 
 /** Blocks before the jobs of interest in which their parents and trials are looked for. */
 export const LOOK_BACK_BLOCKS = 10_000;
