@@ -2,7 +2,6 @@ import { type Receipt, type ReceiptPlace, StorageError, signReceipt, storageErro
 import type { Hex } from "@conun/vm";
 import { bundleRoot } from "./bundle-root.ts";
 import { Gate } from "./gate.ts";
-import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { KeeperKey } from "./keeper-key.ts";
 import type { OutputUploads } from "./output-uploads.ts";
@@ -15,7 +14,7 @@ export interface KeeperOptions {
   /** Where storing asks for a token: the jobs that are kept. Only their outputs are signed for then. */
   readonly uploads: Pick<OutputUploads, "find"> | undefined;
   /** Where the keeper is a group: the bundle may be at another member, and is to be at two. */
-  readonly group: Pick<Group, "secure"> | undefined;
+  readonly group: { secure(cid: string): Promise<void> } | undefined;
   /** Longest time that a pin may ask for; null for any. */
   readonly maxSeconds: number | null | undefined;
   /** Milliseconds since 1970. */

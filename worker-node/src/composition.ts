@@ -1,5 +1,11 @@
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
+import { sealedTasksIn } from "@conun/sdk/internal/pools";
+import { DELEGATION } from "./fleet/public/delegation.ts";
+import { isLeasable } from "./services/leases/leasable.ts";
+import { trustsAsInvited } from "./strategy/container-policy.ts";
+// With the ABIs of the fee contracts loaded, their errors are decoded too.
+import "@conun/sdk/economy";
 import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
 import { BatchReader } from "./chain/batch-reader.ts";
@@ -36,7 +42,7 @@ import { isBusy } from "./services/busy.ts";
 import { Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Costs } from "./services/costs.ts";
-import { DirectoryWatch } from "./services/directory-watch.ts";
+import { DirectoryWatch, type LabShared } from "./services/directory-watch.ts";
 import { Answerer } from "./services/disputes/answerer.ts";
 import { Answers } from "./services/disputes/answers.ts";
 import { Asker } from "./services/disputes/asker.ts";
@@ -246,7 +252,7 @@ export function compose({
   });
   const chain = { client, market, clock, account, follower, polling };
 
-  const shared: Shared = {
+  const shared: LabShared = {
     ...{ ...given, ...chain, ...stores, wake: () => loop.wake() },
     ...{ ...computing, config, resolvers, timeoutMs, storages, library },
     ...{
@@ -255,6 +261,7 @@ export function compose({
     },
     costs: new Costs({ client, follower, basis }),
     directory: new DirectoryWatch({ ...chain, log, signal, wake: () => loop.wake() }),
+    delegation: DELEGATION,
     draws: new Draws({ ...chain, signal }),
     outbox: new Outbox({ ...chain, confirmed: () => keeper.confirmed(), log, signal }),
     results: new OwnResults({ client, ...stores }),
@@ -272,7 +279,13 @@ export function compose({
   const pace = new JobPace(shared);
   const pools: PoolWatch = new PoolWatch(shared);
   const capacity = () => containers.capacity;
-  const preparer = new Preparer({ ...shared, capacity, pace });
+  const preparer = new Preparer({
+    ...shared,
+    capacity,
+    pace,
+    sealedTasksIn,
+    isLeasable: (job) => isLeasable(job, shared),
+  });
   const shares = new FairShares({ ...shared, capacity, preparer });
   const unsealed = (): Usage => streams.usage;
   const reservations = new Reservations({
@@ -413,8 +426,12 @@ export function compose({
   const stopCost = new StopCost({ ...shared, preparer, windDown });
   const nodePay = publicFleet && openNodePay(shared, publicFleet);
   const reporter = new Reporter({
-    nodePay,
-    ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics, preparer },
+    extensions: () => ({
+      fleet: fleet?.status(),
+      public: nodePay?.status(),
+      phones: phones && { address: phones.address, crew: phones.status() },
+    }),
+    ...{ ...shared, upgrade, containers, metrics, preparer },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const ownReport = new OwnReport({
@@ -445,7 +462,11 @@ export function compose({
       heartbeats,
       announcements,
       new LivenessWatch(shared),
-      new StopWatch({ ...shared, preparer }),
+      new StopWatch({
+        ...shared,
+        preparer,
+        isInvited: (user) => trustsAsInvited(user, config, shared.directory.current),
+      }),
       // Before a refuted batch is taken again, or its job is forgotten.
       ...(publicFleet && review ? [publicFleet.policy, review] : []),
       ...[

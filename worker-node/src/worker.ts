@@ -9,15 +9,9 @@ import type { Machine } from "./idle/reading.ts";
 import type { Crew } from "./phones/crew.ts";
 import type { Execute } from "./runtime/execute.ts";
 import type { WorkerStatus } from "./services/status/worker-status.ts";
+import type { UpgradeOptions } from "./services/upgrade-watch.ts";
 import type { Outlook } from "./services/work/outlook.ts";
 import type { Power } from "./sleep/power.ts";
-
-export interface UpgradeOptions {
-  /** The network's deployment now. It is asked about twice a minute. */
-  readonly latest: (signal: AbortSignal) => Promise<ClientDeployment>;
-  /** For a caller that has the owner's key: moves the stake. It is called when the worker has nothing to do in the old market. */
-  readonly moveStake?: ((newest: ClientDeployment, signal: AbortSignal) => Promise<void>) | undefined;
-}
 
 export interface WorkerOptions {
   /** The operator's key; its owner's key has no business here. */

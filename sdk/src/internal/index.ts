@@ -10,7 +10,7 @@ export { chainLag } from "../client/head.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { hasCode } from "../errors/has-code.ts";
-export { usableWith } from "../http/invitations.ts";
+export { accessHeaders, usableWith, useInvitation } from "../http/invitations.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../http/pin.ts";
 export { plainLog } from "../logs/lines.ts";
 export { plainText } from "../members/list.ts";

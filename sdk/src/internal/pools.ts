@@ -24,6 +24,7 @@ export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../
 export { JOIN_METHOD, STOP_METHOD } from "../access/methods.ts";
 export { IDS_PER_STOP, STOPPED_SECONDS, sendStopOrder, stopOrdersFor } from "../access/stop-order.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
+export { encodeCall } from "../client/read.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export {
   type Claim,
@@ -112,6 +113,8 @@ export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
 export { fetchRoom } from "../requester/submit/room.ts";
 export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
+export type { MemberNotice } from "../rpc/pool.ts";
+export { isInvitationRefused } from "../rpc/refusals.ts";
 export type { CheckpointRequest, CheckpointStore, LocalCheckpoint } from "../runtimes/checkpoint-store.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";

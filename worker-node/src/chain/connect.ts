@@ -11,7 +11,7 @@ import {
   type TxStatusEvent,
 } from "@conun/sdk";
 import { throughOutage } from "@conun/sdk/internal";
-import type { MemberNotice } from "@conun/sdk/members";
+import type { MemberNotice } from "@conun/sdk/internal/pools";
 import type { NetworkMoney } from "@conun/sdk/protocol";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";

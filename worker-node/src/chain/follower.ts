@@ -13,7 +13,7 @@ import {
   watchMarketEvents,
 } from "@conun/sdk";
 import { steadyNow, throughOutage } from "@conun/sdk/internal";
-import { isInvitationRefused } from "@conun/sdk/members";
+import { isInvitationRefused } from "@conun/sdk/internal/pools";
 import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";

@@ -1,4 +1,4 @@
-import { accessHeaders } from "@conun/sdk/members";
+import { accessHeaders } from "@conun/sdk/internal";
 import { proxyAgentFor } from "@conun/sdk/node";
 import WebSocket from "ws";
 

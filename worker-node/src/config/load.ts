@@ -9,7 +9,7 @@ import {
   SYSTEM_VARIABLE,
   variableOf,
 } from "@conun/cli-kit";
-import { useInvitation } from "@conun/sdk/members";
+import { useInvitation } from "@conun/sdk/internal";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";

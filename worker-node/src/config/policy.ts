@@ -34,3 +34,8 @@ export function policyOf(config: Config, resolvers: readonly Address[] = []): Po
 
 /** Whether other machines compute for the worker, in a private or a public fleet. */
 export const isCoordinator = (config: Config): boolean => config.fleet.enabled || config.public?.enabled === true;
+
+/** Bytes of snapshots that the replays for games keep together. */
+export function snapshotBytes({ work }: Config): number {
+  return 2 * work.maxMemoryBytes;
+}

@@ -2,11 +2,11 @@ import PQueue from "p-queue";
 import { Component } from "../component.ts";
 import { workerError } from "../errors.ts";
 import { isSame, type Outcome, type Task, taskText } from "../runtime/execute.ts";
+import { draw } from "../strategy/trust.ts";
 import type { Device, Dispatcher, Done, Place } from "./dispatcher.ts";
 import type { LocalPlace } from "./local-place.ts";
 import type { Roster } from "./roster.ts";
 import { OWN } from "./status.ts";
-import { draw } from "./trust.ts";
 import { hubVerdictOf, type Opinion, verdictOf } from "./verdict.ts";
 
 /** What a machine of the fleet said of a task. */

@@ -3,10 +3,10 @@ import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
 import type { Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
+import { stakeOf } from "../strategy/trust.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Done } from "./dispatcher.ts";
 import type { Roster } from "./roster.ts";
-import { stakeOf } from "./trust.ts";
 import type { Judge } from "./trust-policy.ts";
 
 /** A task's outcome, and on whose word it rests. */

@@ -5,9 +5,9 @@ import type { Hex } from "@conun/sdk";
 import { Component } from "../component.ts";
 import type { Device, Waiting } from "../fleet/dispatcher.ts";
 import type { Scheduler } from "../fleet/scheduler.ts";
-import { stakeOf } from "../fleet/trust.ts";
 import type { Shared } from "../services/service.ts";
 import { type Helper, PHONE_SECONDS, phoneShare, phonesAhead } from "../strategy/capacity.ts";
+import { stakeOf } from "../strategy/trust.ts";
 import type { Lent, PhoneReport, PhoneStatus, Pile } from "./messages.ts";
 import { pick, secondsOf } from "./pick.ts";
 

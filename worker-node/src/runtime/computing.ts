@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { createPool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
+import { snapshotBytes } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
 import { openPublicBooks, openPublicFleet } from "../fleet/public/open.ts";
@@ -42,11 +43,6 @@ interface Given {
   /** Has the worker look again. */
   readonly wake: () => void;
   readonly works: boolean;
-}
-
-/** Bytes of snapshots that the replays for games keep together. */
-export function snapshotBytes({ work }: Config): number {
-  return 2 * work.maxMemoryBytes;
 }
 
 function runnerOf(pool: Runner, containers: Containers): Runner {
@@ -121,9 +117,9 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     fleet?.look();
     wake();
   };
-  const isTrusted = (): boolean => directory().current?.trusted === true;
+  const isTrusted = (): boolean => directory().isTrusted;
   const tested = new TestedComputer({ soundness, isTrusted, computer: scheduler?.computer ?? own });
-  const isClosed = (): boolean => directory().current?.closed === true;
+  const isClosed = (): boolean => directory().isClosed;
   const publicFleet =
     publicBooks && scheduler && openPublicFleet(publicBooks, { computer: tested, isClosed, log, scheduler, signal });
   const computer = new MeteredComputer({ counts, computer: tested });

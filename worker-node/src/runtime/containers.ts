@@ -8,6 +8,7 @@ import {
   type Executable,
   isContainerProgram,
   type LoadOptions,
+  type ProgramTraits,
   type Resources,
 } from "@conun/sdk/runtimes";
 import { HostFailure } from "@conun/vm";
@@ -124,14 +125,9 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     return { ...this.capacity, ...capacityOfGpus(this.#gpus?.available) };
   }
 
-  /** Why tasks cannot get their GPUs now. */
-  gpuRefusalOf(resources: Resources): Refusal | undefined {
-    return this.#gpus?.refusalOf(resources);
-  }
-
-  /** Why tasks cannot get their mounts now. */
-  mountRefusalOf(mounts: readonly string[] | undefined): Refusal | undefined {
-    return this.#mounts?.refusalOf(mounts);
+  /** Why a job that was accepted cannot run now: its user is no longer allowed, or its GPUs or mounts are missing. */
+  lateRefusalOf(spec: JobSpec, needs: Resources, { mounts }: ProgramTraits): Refusal | undefined {
+    return this.#judge(spec) ?? this.#gpus?.refusalOf(needs) ?? this.#mounts?.refusalOf(mounts);
   }
 
   /** Undefined while containers are off. */
@@ -233,7 +229,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         freeBytes: this.#runtime?.availableBytes(),
       };
       const decoded = decodeContainerProgram(program);
-      return judgeContainerProgram(spec, decoded, machine, this.parts) ?? this.mountRefusalOf(decoded.mounts);
+      return judgeContainerProgram(spec, decoded, machine, this.parts) ?? this.#mounts?.refusalOf(decoded.mounts);
     }
     return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");
   }

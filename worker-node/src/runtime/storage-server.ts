@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { steadyNow } from "@conun/sdk/internal";
-import { digestIn } from "../store/image-blocks.ts";
+import { digestIn } from "../store/block-digest.ts";
 import { scopeOf } from "./storage-peers.ts";
 import { serverOptionsFor } from "./storage-tls.ts";
 

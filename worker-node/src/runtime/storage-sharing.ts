@@ -1,12 +1,10 @@
-import { totalSize } from "@conun/sdk/internal";
-import { accessHeaders } from "@conun/sdk/members";
+import { accessHeaders, totalSize } from "@conun/sdk/internal";
 import type { LoadOptions } from "@conun/sdk/runtimes";
 import type { GetOptions, Stored } from "@conun/sdk/storage";
 import { isHttpAddress, LEAF_BYTES, ProviderBook } from "@conun/sdk/storage/parts";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type EngineBlocks, LEAST_SHARED_BYTES } from "../store/engine-blocks.ts";
-import type { ImageBlocks } from "../store/image-blocks.ts";
 import type { StorageClients } from "./storage.ts";
 import { Download, type Swarm } from "./storage-download.ts";
 import { type Scope, scopeOfService } from "./storage-peers.ts";
@@ -15,9 +13,18 @@ import { BlockServer, UploadLimit } from "./storage-server.ts";
 /** The most recently used layers are announced again and again, because a service forgets after five minutes. */
 const SEEDING = { layers: 128, everyMs: 240_000 } as const;
 
+/** The blocks of container images that this machine keeps. */
+interface LayerBlocks {
+  read(cid: string): Promise<Uint8Array | undefined>;
+  has(cid: string): Promise<boolean>;
+  keep(cid: string, fetch: () => Promise<Uint8Array>): Promise<Uint8Array>;
+  hasRoomFor(imageBytes: number): Promise<boolean>;
+  blocksOf(layer: Stored): Promise<string[]>;
+}
+
 export interface SharingParts {
   readonly blocks: Pick<EngineBlocks, "read">;
-  readonly images: ImageBlocks;
+  readonly images: LayerBlocks;
   readonly config: Pick<Config["storage"], "share" | "share_mbit" | "share_port">;
   readonly storages: Pick<StorageClients, "isConfigured" | "spares">;
   readonly log?: Logger | undefined;

@@ -1,10 +1,17 @@
 import { type Client, describeError, type MarketEvent } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
-import { type Directory, type DirectoryMachine, type DirectoryUser, getDirectory } from "@conun/sdk/internal/pools";
+import {
+  type Directory,
+  type DirectoryMachine,
+  type DirectoryUser,
+  getDirectory,
+  isLab,
+} from "@conun/sdk/internal/pools";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
 import type { MarketView } from "../chain/market-view.ts";
 import { Component } from "../component.ts";
+import type { NetworkFacts, Shared } from "./service.ts";
 
 /** Milliseconds between two requests, while there are jobs and while there are none. */
 const REFRESH_MS = { busy: 3_000, idle: 15_000 } as const;
@@ -18,13 +25,30 @@ interface DirectoryWatchParts {
   readonly wake: () => void;
 }
 
+/** What the services of closed networks work with: they read the whole directory. */
+export interface LabShared extends Shared {
+  readonly directory: DirectoryWatch;
+}
+
 /** Follows a closed network's users, machines and pool. Without an invitation it sends no request. */
-export class DirectoryWatch extends Component<DirectoryWatchParts> {
+export class DirectoryWatch extends Component<DirectoryWatchParts> implements NetworkFacts {
   /** Undefined on a network without a directory, and until the first answer. It is kept while no validator answers. */
   current: Directory | undefined;
   #users = new Map<string, DirectoryUser>();
   #askedAt = Number.NEGATIVE_INFINITY;
   #reading: Promise<boolean> | undefined;
+
+  get isClosed(): boolean {
+    return this.current?.closed === true;
+  }
+
+  get isLab(): boolean {
+    return isLab(this.current);
+  }
+
+  get isTrusted(): boolean {
+    return this.current?.trusted === true;
+  }
 
   /** The user who pays for jobs from an account. */
   userOf(account: string): DirectoryUser | undefined {

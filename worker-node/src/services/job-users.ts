@@ -1,9 +1,10 @@
 import { isStoppedByAdministrator } from "@conun/sdk/internal/pools";
 import { Component } from "../component.ts";
-import type { Service, Shared } from "./service.ts";
+import type { LabShared } from "./directory-watch.ts";
+import type { Service } from "./service.ts";
 
 /** Notes in the market view whose jobs they are on a closed network, and which ones its administrator has stopped. */
-export class JobUsers extends Component<Pick<Shared, "directory" | "market">> implements Service {
+export class JobUsers extends Component<Pick<LabShared, "directory" | "market">> implements Service {
   round(): void {
     const { directory, market } = this.parts;
     const { current } = directory;

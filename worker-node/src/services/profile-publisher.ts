@@ -3,15 +3,15 @@ import { type Address, describeError, getWorkerProfile, setWorkerProfile, type W
 import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { accountKeyOf } from "@conun/sdk/private";
 import { Component } from "../component.ts";
-import type { Containers } from "../runtime/containers.ts";
 import type { PoolWatch } from "./pool-watch.ts";
 import type { Service, Shared } from "./service.ts";
+import type { WorkerStatus } from "./status/worker-status.ts";
 
 const RETRY_MS = { first: 5_000, longest: 1_800_000 } as const;
 
 interface ProfilePublisherParts
   extends Pick<Shared, "account" | "client" | "config" | "log" | "outbox" | "signal" | "works"> {
-  readonly containers: Pick<Containers, "status">;
+  readonly containers: { readonly status: WorkerStatus["containers"] };
   readonly pools: Pick<PoolWatch, "isMember">;
 }
 

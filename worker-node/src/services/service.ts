@@ -18,7 +18,7 @@ import type { OwnResults } from "../store/own-results.ts";
 import type { Stores } from "../store/stores.ts";
 import type { Policy } from "../strategy/policy.ts";
 import type { Costs } from "./costs.ts";
-import type { DirectoryWatch } from "./directory-watch.ts";
+import type { Delegation } from "./work/delegation.ts";
 import type { Drafts } from "./work/drafts.ts";
 import type { RefusalBook } from "./work/refusal-book.ts";
 
@@ -30,6 +30,16 @@ export interface Service {
   see?(events: readonly MarketEvent[]): void;
   /** Takes up what stands on chain: at the start, and when the view is whole again after blocks were undone. */
   takeUp?(): void;
+}
+
+/** What a closed network says of itself and of this machine. On an open network, all of it is false or undefined. */
+export interface NetworkFacts {
+  readonly isClosed: boolean;
+  /** Whether it is closed, and has a pool of its own machines. */
+  readonly isLab: boolean;
+  /** Whether its administrator has declared those machines trusted. */
+  readonly isTrusted: boolean;
+  readonly machine: { readonly name: string; readonly isDraining?: boolean | undefined } | undefined;
 }
 
 /** What all services work with. */
@@ -59,7 +69,8 @@ export interface Shared extends Stores {
   readonly resolvers: readonly Address[];
   readonly policy: Policy;
   readonly costs: Costs;
-  readonly directory: DirectoryWatch;
+  readonly directory: NetworkFacts;
+  readonly delegation: Delegation;
 
   /** Says whether tasks may run now. */
   readonly gate: Standstill;

@@ -12,7 +12,6 @@ import { isHeld } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../chain/noted-claims.ts";
 import { Component } from "../component.ts";
 import { leaveFor } from "../store/served-market.ts";
-import type { WorkerOptions } from "../worker.ts";
 import type { Defence } from "./disputes/defence.ts";
 import type { Disputes } from "./disputes/disputes.ts";
 import type { Pledges } from "./disputes/pledges.ts";
@@ -24,19 +23,27 @@ const LOOK_MS = { upgrade: 30_000, open: 2_000 } as const;
 
 export const MOVE_STAKE = "The owner moves its stake with: conun-worker stake move";
 
+export interface UpgradeOptions {
+  /** The network's deployment now. It is asked about twice a minute. */
+  readonly latest: (signal: AbortSignal) => Promise<ClientDeployment>;
+  /** For a caller that has the owner's key: moves the stake. It is called when the worker has nothing to do in the old market. */
+  readonly moveStake?: ((newest: ClientDeployment, signal: AbortSignal) => Promise<void>) | undefined;
+}
+
 type Parts = Pick<
   Shared,
   "account" | "client" | "drafts" | "follower" | "journal" | "log" | "market" | "notes" | "polling" | "signal"
-> &
-  Pick<WorkerOptions, "deployment" | "upgrades"> & {
-    readonly claims: Pick<NotedClaims, "all">;
-    readonly commitments: Pick<OpenCommitments, "owes">;
-    readonly defence: Pick<Defence, "stakedOwners">;
-    readonly disputes: Pick<Disputes, "status">;
-    readonly pledges: Pick<Pledges, "isWaiting">;
-    /** Stops the worker. */
-    readonly onLeft: () => void;
-  };
+> & {
+  readonly deployment?: ClientDeployment | undefined;
+  readonly upgrades?: UpgradeOptions | undefined;
+  readonly claims: Pick<NotedClaims, "all">;
+  readonly commitments: Pick<OpenCommitments, "owes">;
+  readonly defence: Pick<Defence, "stakedOwners">;
+  readonly disputes: Pick<Disputes, "status">;
+  readonly pledges: Pick<Pledges, "isWaiting">;
+  /** Stops the worker. */
+  readonly onLeft: () => void;
+};
 
 /** Leaves a market that an upgrade has replaced, once the worker has neither stake nor obligations in it. */
 export class UpgradeWatch extends Component<Parts> implements Service {

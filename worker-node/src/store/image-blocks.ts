@@ -4,6 +4,7 @@ import type { Stored } from "@conun/sdk/storage";
 import { DAG_PB, decodeFileNode, LEAF_BYTES, parseCid } from "@conun/sdk/storage/parts";
 import { DiskCache } from "@conun/vm/pool";
 import type { Config } from "../config/schema.ts";
+import { digestIn } from "./block-digest.ts";
 
 /** While it loads, an image takes up to this multiple of its size: blocks, layer files and unpacked layers. */
 const LOADING_FACTOR = 5;
@@ -54,6 +55,3 @@ export class ImageBlocks {
     return [...found];
   }
 }
-
-/** It names a block whatever the CID's codec: streams ask for inner nodes as raw blocks. */
-export const digestIn = (cid: string): string => Buffer.from(parseCid(cid).multihash.digest).toString("hex");

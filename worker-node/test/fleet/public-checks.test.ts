@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { checkRate } from "../../src/fleet/public/check-rules.ts";
 import { OwnWorkLimit } from "../../src/fleet/public/own-work-limit.ts";
-import { stakeOf } from "../../src/fleet/trust.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
+import { stakeOf } from "../../src/strategy/trust.ts";
 import { account, assignmentOf, batchOf, word } from "../lib/samples.ts";
 import {
   forgeryOf,

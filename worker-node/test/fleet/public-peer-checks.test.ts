@@ -8,7 +8,7 @@ import { Backlog } from "../../src/fleet/public/backlog.ts";
 import { CheckerDraw } from "../../src/fleet/public/checker-draw.ts";
 import { summaryOf } from "../../src/fleet/public/evidence.ts";
 import { BURN_ADDRESS } from "../../src/fleet/public/pay/balance.ts";
-import { stakeOf } from "../../src/fleet/trust.ts";
+import { stakeOf } from "../../src/strategy/trust.ts";
 import { assignmentOf, batchOf, SELF, word } from "../lib/samples.ts";
 import { seeded } from "../lib/seeded.ts";
 import {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { checkedShare, LEAST_CHECKED } from "../../src/fleet/trust.ts";
+import { checkedShare, LEAST_CHECKED } from "../../src/strategy/trust.ts";
 import { seeded } from "../lib/seeded.ts";
 
 const CON = 10n ** 18n;

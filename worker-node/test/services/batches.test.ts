@@ -2,6 +2,7 @@ import { failure } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { workerError } from "../../src/errors.ts";
+import { DELEGATION } from "../../src/fleet/public/delegation.ts";
 import { createLog } from "../../src/log.ts";
 import { BatchRunner } from "../../src/services/work/batch-runner.ts";
 import type { Draft } from "../../src/services/work/draft.ts";
@@ -21,6 +22,7 @@ const prepared = { job, known: new Map(), taskSeconds: 1, material };
 /** A runner on a machine that fails at every task. */
 function failing(suspended: string[]): BatchRunner {
   return new BatchRunner({
+    delegation: DELEGATION,
     ...{ signal, log: createLog("silent"), wake: () => undefined },
     config: { work: { cores: 1, maxBatchOutputBytes: 1 } },
     clock: { now: () => 0 },
@@ -120,6 +122,7 @@ describe("batches", () => {
     const full = Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
     const tries = [full, undefined];
     const runner = new BatchRunner({
+      delegation: DELEGATION,
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       config: { work: { maxBatchOutputBytes: 1 } },
       doubts: { computed: () => undefined },
@@ -147,6 +150,7 @@ describe("batches", () => {
       return { outcomes: [outcome], coreSeconds: 1 };
     };
     const runner = new BatchRunner({
+      delegation: DELEGATION,
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       ...{ config: { work: { maxBatchOutputBytes: 1 } }, doubts: { computed: () => undefined } },
       ...{ computer: { run }, bundles: { put: async () => undefined } },

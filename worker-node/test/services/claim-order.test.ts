@@ -3,6 +3,7 @@ import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
 import { turnaroundSeconds } from "../../src/fleet/public/check-rules.ts";
+import { DELEGATION } from "../../src/fleet/public/delegation.ts";
 import { batchesAhead } from "../../src/services/work/claim-ahead.ts";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
@@ -195,6 +196,7 @@ describe("the order of claims", () => {
     const due = (isCold, age, ownWork?) => {
       const order = new ClaimOrder({
         ownWork,
+        delegation: DELEGATION,
         ...{ clock: { now: () => NOW + age }, computer: { cores: 1 }, market: { jobs: [job], atWork: [] } },
         pace: {
           seconds: () => undefined,
@@ -225,12 +227,15 @@ describe("the order of claims", () => {
     const material = { executable: { traits: { isDeterministic: true } }, manifest: {} };
     const isDue = (hint, age) => {
       const market = { jobs: [job], atWork: [], job: () => job };
-      const pace = new JobPace({ market });
+      const pace = new JobPace({ delegation: DELEGATION, market });
       pace.see([{ name: "ResultRevealed", jobId: job.id, batch: 0n, slot: 0, totalSteps: 1n, hint }]);
       const parts = { clock: { now: () => NOW + age }, computer: { cores: 1 }, preparer: { turnSeconds: TURN } };
       const prepared = { job, material, timing: "timed", taskSeconds: 20, timedBatches: 9 };
       const search = { cursor: 0n, busy: new Set(), now: NOW + age, drawn: OPEN_LOTTERY, want: 1 };
-      return new ClaimOrder({ ...parts, market, pace }).backups(prepared, selfOf(0), search).length > 0;
+      return (
+        new ClaimOrder({ ...parts, delegation: DELEGATION, market, pace }).backups(prepared, selfOf(0), search).length >
+        0
+      );
     };
     const healthy = turnaroundSeconds(20, 900);
     const labelled = "cid nodes1:AAAAAA";

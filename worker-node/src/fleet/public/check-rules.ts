@@ -3,8 +3,8 @@ import { mayHaveSegments } from "@conun/sdk";
 import { isSuspended } from "@conun/vm";
 import type { BatchWork, Run } from "../../runtime/computer.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
+import { checkedShare } from "../../strategy/trust.ts";
 import type { Timed } from "../dispatcher.ts";
-import { checkedShare } from "../trust.ts";
 
 /** A batch that public nodes compute. */
 export type PublicRun = Run & { readonly work: BatchWork };

@@ -1,9 +1,13 @@
 // Which work public nodes may have.
+
 import { type JobSpec, mayHaveSegments } from "@conun/sdk";
+import { nodesIn } from "@conun/sdk/internal/pools";
 import { decodeExtension, firstSlots, isProvable, lastAttempt } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Material } from "../../runtime/library.ts";
+import type { Delegation } from "../../services/work/delegation.ts";
 import type { JobView } from "../../strategy/view.ts";
+import { turnaroundSeconds } from "./check-rules.ts";
 import type { PublicNode } from "./node.ts";
 
 /** Public WebAssembly with fraud proofs, unless the job exists to verify other results. */
@@ -28,3 +32,9 @@ export function isAudit({ batches, mine }: Pick<JobView, "batches" | "mine">, ba
 
 export const hasMemoryFor = (node: PublicNode, { limits }: JobSpec): boolean =>
   Number(limits.pages) * WASM_PAGE_BYTES <= node.memoryBytes;
+
+export const DELEGATION: Delegation = {
+  isDelegableJob,
+  turnaroundSeconds,
+  namesNodes: (uri, taskCount) => nodesIn(uri, taskCount) !== undefined,
+};

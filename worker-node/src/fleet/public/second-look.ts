@@ -2,7 +2,7 @@ import type { Address } from "@conun/sdk";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
-import { stakeOf } from "../trust.ts";
+import { stakeOf } from "../../strategy/trust.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import { type AskingParts, askChecker } from "./ask-node.ts";
 import { needsOwnRun, type PublicRun } from "./check-rules.ts";

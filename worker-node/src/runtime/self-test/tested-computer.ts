@@ -1,4 +1,4 @@
-import { checkedShare, LEAST_CHECKED, stakeOf } from "../../fleet/trust.ts";
+import { checkedShare, LEAST_CHECKED, stakeOf } from "../../strategy/trust.ts";
 import type { Computed, Computes, Run } from "../computer.ts";
 import { ComputerAround } from "../computer-around.ts";
 import { isRepeatable, type Task } from "../execute.ts";

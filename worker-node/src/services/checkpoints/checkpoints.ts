@@ -9,8 +9,9 @@ import type { Containers } from "../../runtime/containers.ts";
 import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { LabShared } from "../directory-watch.ts";
 import { isCheck } from "../leases/leasable.ts";
-import type { Service, Shared } from "../service.ts";
+import type { Service } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import { StoredCheckpoint } from "./stored-checkpoint.ts";
 
@@ -19,7 +20,7 @@ const HAND_OVER_MS = 120_000;
 const FRESH_MS = 60_000;
 const FREE_MS = 30_000;
 
-interface CheckpointsParts extends Pick<Shared, "client" | "directory" | "gate" | "log" | "signal"> {
+interface CheckpointsParts extends Pick<LabShared, "client" | "directory" | "gate" | "log" | "signal"> {
   readonly containers: Pick<Containers, "askToSave" | "isPausing">;
   /** Whether a job's mailbox has copies of its requester's tasks; undefined if it has not said. */
   readonly hasAny: (job: JobView) => boolean | undefined;

@@ -14,7 +14,7 @@ import {
 import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { snapshotBytes } from "../../runtime/computing.ts";
+import { snapshotBytes } from "../../config/policy.ts";
 import type { Balance } from "../../store/ledger.ts";
 import { type Look, refOf } from "../../store/verdicts.ts";
 import { gasPriceOf, valueIn } from "../../strategy/funds.ts";

@@ -1,6 +1,6 @@
 import { setImmediate as breathe } from "node:timers/promises";
 import { type Answer, formatCon, getDelivery, type JobId, showOutputs } from "@conun/sdk";
-import { encodeCall } from "@conun/sdk/economy";
+import { encodeCall } from "@conun/sdk/internal/pools";
 import { decodeOutputsBundle } from "@conun/sdk/storage";
 import { Component } from "../../component.ts";
 import type { Commitment } from "../../store/journal.ts";

@@ -2,7 +2,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { keeperOf } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
-import type { NodeLabels } from "../../fleet/pseudonyms/node-labels.ts";
 import { unaskedHint } from "../../runtime/storage.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { outputsKeptUntil } from "../../strategy/output-retention.ts";
@@ -18,7 +17,9 @@ const PLACING_MS = 1_000;
 export class Publisher extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "journal" | "log" | "signal" | "storages"> & {
     readonly runner: BatchRunner;
-    readonly labels?: Pick<NodeLabels, "attach"> | undefined;
+    readonly labels?:
+      | { attach(uri: string, result: Pick<Commitment, "batch" | "job" | "resultRoot">): string }
+      | undefined;
   }
 > {
   readonly #uploads = new PQueue({ concurrency: UPLOADS_AT_ONCE });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, claimReward, describeError, formatCon, getClaimable, monthOf, unlessDone } from "@conun/sdk";
-import { encodeCall } from "@conun/sdk/economy";
+import { encodeCall } from "@conun/sdk/internal/pools";
 import { Component } from "../../component.ts";
 import { valueIn } from "../../strategy/funds.ts";
 import type { Service, Shared } from "../service.ts";

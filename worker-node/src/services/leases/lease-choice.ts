@@ -3,28 +3,24 @@ import { Component } from "../../component.ts";
 import { reservedBy, withinBudget } from "../../strategy/budget.ts";
 import { OpenBatches } from "../../strategy/open-batches.ts";
 import type { Pick as Slot } from "../../strategy/pick.ts";
-import type { Refusal } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Choice } from "../work/choice.ts";
+import type { LeaseTaker, LeaseWish } from "../work/leasing.ts";
 import type { PreparedJob } from "../work/preparer.ts";
 import type { JobLeases } from "./job-leases.ts";
 
-interface Wish {
-  /** How many batches this machine has room for, or why it has none. */
-  readonly room: { readonly count: number } | Refusal;
-  readonly repeats: boolean;
-  readonly isLong: boolean;
-}
-
 /** Asks a job's mailbox for batches that this worker could claim. */
-export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "draws" | "refusals" | "signal">> {
+export class LeaseChoice
+  extends Component<Pick<Shared, "client" | "drafts" | "draws" | "refusals" | "signal">>
+  implements LeaseTaker
+{
   readonly #budgets = new WeakMap<JobView, { readonly changedAt: number; readonly free: bigint }>();
   readonly #open = new WeakMap<JobView, OpenBatches>();
   /** Of the last request: the batches that the budget did not cover. */
   readonly #unfunded = new WeakMap<JobView, number>();
 
-  async take(prepared: PreparedJob, self: Self, leases: JobLeases, wish: Wish): Promise<readonly Choice[]> {
+  async take(prepared: PreparedJob, self: Self, leases: JobLeases, wish: LeaseWish): Promise<readonly Choice[]> {
     const { room, repeats, isLong } = wish;
     const { refusals } = this.parts;
     const { job } = prepared;

@@ -4,8 +4,10 @@ import { Component } from "../../component.ts";
 import type { Result } from "../../runtime/result.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Checkpoints } from "../checkpoints/checkpoints.ts";
-import type { Service, Shared } from "../service.ts";
+import type { LabShared } from "../directory-watch.ts";
+import type { Service } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
+import type { Leasing } from "../work/leasing.ts";
 import type { PreparedJob } from "../work/preparer.ts";
 import { JobLeases } from "./job-leases.ts";
 import { isCheck, isLeasable } from "./leasable.ts";
@@ -19,7 +21,7 @@ const STOP_MS = 2_000;
 
 interface LeasesParts
   extends Pick<
-    Shared,
+    LabShared,
     | "client"
     | "clock"
     | "computer"
@@ -38,12 +40,11 @@ interface LeasesParts
 }
 
 /** In a trusted lab, batches are leased from their job's mailbox and claimed with their results: docs/design/leases.md. */
-export class Leases extends Component<LeasesParts> implements Service {
+export class Leases extends Component<LeasesParts> implements Leasing, Service {
   readonly #jobs = new Map<JobView, JobLeases>();
   /** Rounds wait for the chain, and leases must not lapse meanwhile. */
   #timer: NodeJS.Timeout | undefined;
 
-  /** Undefined if the job's batches are to be claimed on chain now. */
   of({ job, material }: PreparedJob): JobLeases | undefined {
     // A check must be answered by another member, and its requester waits only so long for a claim.
     if (isCheck(job, material) || !this.#isLeasable(job)) return undefined;
@@ -51,7 +52,6 @@ export class Leases extends Component<LeasesParts> implements Service {
     return leases.isUnavailable ? undefined : leases;
   }
 
-  /** Whether a job waits for room here. Then nothing is repeated for other workers. */
   get isContended(): boolean {
     const { computer, drafts, market, refusals } = this.parts;
     // Behind batches that are expected to be short, a job is not refused but queued.
@@ -61,7 +61,6 @@ export class Leases extends Component<LeasesParts> implements Service {
     return [...market.jobs].some(({ id }) => refusals.lacksRoom(id));
   }
 
-  /** Whether a leased batch cannot wait for its result to be claimed. */
   mustClaim(draft: Draft): boolean {
     const { job, needsClaim } = draft;
     const leases = this.#jobs.get(job);
@@ -76,12 +75,10 @@ export class Leases extends Component<LeasesParts> implements Service {
     return this.#jobs.get(job)?.hasCheckpoints;
   }
 
-  /** Whether computed batches wait for further ones before they are claimed. */
   gathers(job: JobView, computed: readonly Draft[]): boolean {
     return this.#jobs.get(job)?.mayGather(computed) === true && this.#isLeasable(job) && !this.parts.isStopping();
   }
 
-  /** Streams the result of a leased batch, and drops its draft if another worker's result came first. */
   async deliver(draft: Draft, { bundle, resultRoot }: Result): Promise<void> {
     const batch = Number(draft.batch);
     const result =

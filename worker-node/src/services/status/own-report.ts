@@ -4,17 +4,21 @@ import { causeOfRefusal, isRoutine, type ReportedJob, reportedId, type WorkerRep
 import { isPrivate } from "@conun/sdk/private";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import type { Containers } from "../../runtime/containers.ts";
 import { DETAILED_REFUSALS, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
-import { addUsage, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
+import { addUsage, type Capacity, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { JobRefusals } from "../work/refusal-book.ts";
+import type { WorkerStatus } from "./worker-status.ts";
 
 interface OwnReportParts
   extends Pick<Shared, "client" | "computer" | "directory" | "drafts" | "gate" | "market" | "refusals"> {
-  readonly containers: Pick<Containers, "available" | "capacity" | "status">;
+  readonly containers: {
+    readonly available: Capacity;
+    readonly capacity: Capacity;
+    readonly status: WorkerStatus["containers"];
+  };
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly isDraining: () => boolean;
   /** What the tasks of streams occupy before they are sealed. */
@@ -30,7 +34,7 @@ const isUnfinished = ({ spec, batches }: JobView): boolean =>
 export class OwnReport extends Component<OwnReportParts> {
   /** Whether strangers cannot read the network's storage. */
   get isConfidential(): boolean {
-    return this.parts.isLocal || this.parts.directory.current?.closed === true;
+    return this.parts.isLocal || this.parts.directory.isClosed;
   }
 
   build(): WorkerReport {

@@ -1,13 +1,7 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
-import { isLab } from "@conun/sdk/internal/pools";
 import { shortLine } from "@conun/sdk/internal/status";
 import { Component } from "../../component.ts";
-import type { Fleet } from "../../fleet/open-fleet.ts";
-import type { NodePay } from "../../fleet/public/pay/node-pay.ts";
-import type { Metrics } from "../../monitor/metrics.ts";
-import type { Crew } from "../../phones/crew.ts";
-import type { Containers } from "../../runtime/containers.ts";
 import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
 import type { Disputes } from "../disputes/disputes.ts";
@@ -49,14 +43,12 @@ export class Reporter
       | "startedAt"
       | "works"
     > & {
-      readonly containers: Pick<Containers, "status">;
-      readonly crew?: Crew | undefined;
-      readonly fleet?: Pick<Fleet, "status"> | undefined;
-      readonly nodePay: Pick<NodePay, "status"> | undefined;
+      readonly extensions: () => Pick<WorkerStatus, "fleet" | "phones" | "public">;
+      readonly containers: { readonly status: WorkerStatus["containers"] };
       readonly disputes: Disputes;
       readonly doubtCheck: Pick<DoubtCheck, "wrong">;
       readonly duties: Duties;
-      readonly metrics: Pick<Metrics, "text">;
+      readonly metrics: { text(status: WorkerStatus): Promise<string> };
       readonly preparer: Pick<Preparer, "known">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
@@ -102,7 +94,7 @@ export class Reporter
 
   status(): WorkerStatus {
     const { account, client, computer, config, follower, gate, market, startedAt, works } = this.parts;
-    const { crew, disputes, drafts, duties, fleet, refusals, refutations, replays, watcher } = this.parts;
+    const { disputes, drafts, duties, refusals, refutations, replays, watcher } = this.parts;
     const { owner, gas, allocations, credit } = account.state;
     const { units, reservedUnits } = account.total;
     const stages: Record<string, number> = {};
@@ -126,7 +118,7 @@ export class Reporter
       state: this.state,
       works,
       finishing: this.parts.windDown.isFinishing || undefined,
-      isLab: isLab(this.parts.directory.current) || undefined,
+      isLab: this.parts.directory.isLab || undefined,
       startedAt,
       updatedAt: Date.now(),
       operator: account.operator,
@@ -176,9 +168,7 @@ export class Reporter
       disputes: disputes.status(),
       replays: replays.status(),
       watch: watcher.status(),
-      fleet: fleet?.status(),
-      public: this.parts.nodePay?.status(),
-      phones: crew && { address: crew.address, crew: crew.status() },
+      ...this.parts.extensions(),
     };
   }
 }

@@ -6,8 +6,9 @@ import { isCoordinator } from "../../config/policy.ts";
 import type { Soundness } from "../../runtime/self-test/soundness.ts";
 import { addUsage, NO_USAGE, type Usage, unreservedUsage } from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { LabShared } from "../directory-watch.ts";
 import type { Leases } from "../leases/leases.ts";
-import type { Service, Shared } from "../service.ts";
+import type { Service } from "../service.ts";
 import type { JobChoice } from "../work/job-choice.ts";
 import type { Reservations } from "../work/reservations.ts";
 import { type Basis, JoinedChannel, type JoinedChannelParts } from "./joined-channel.ts";
@@ -19,7 +20,7 @@ const TICK_MS = 250;
 
 interface StreamsParts
   extends Omit<JoinedChannelParts, "channel" | "job" | "idleFor">,
-    Pick<Shared, "config" | "directory" | "drafts" | "market" | "works"> {
+    Pick<LabShared, "config" | "directory" | "drafts" | "market" | "works"> {
   readonly isStopping: () => boolean;
   readonly jobs: Pick<JobChoice, "candidates" | "lateRefusalOf">;
   readonly leases: Pick<Leases, "isContended">;

@@ -5,7 +5,6 @@ import type { Allocation } from "../../chain/account.ts";
 import { areAllOnHold, holdsIn } from "../../chain/holds.ts";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
-import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { reservedBy, withinBudget } from "../../strategy/budget.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
@@ -18,14 +17,13 @@ import { batchSeconds, fitsClaim, judgeTime, lookaheadFor, margin, type Pace } f
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
-import type { LeaseChoice } from "../leases/lease-choice.ts";
-import type { Leases } from "../leases/leases.ts";
 import type { Shared } from "../service.ts";
 import type { Choice } from "./choice.ts";
 import { batchesAhead } from "./claim-ahead.ts";
 import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
+import type { LeaseTaker, Leasing } from "./leasing.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
@@ -60,12 +58,22 @@ const NONE: ReadonlySet<bigint> = new Set();
 export class BatchChoice extends Component<
   Pick<
     Shared,
-    "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "market" | "refusals" | "signal"
+    | "account"
+    | "client"
+    | "clock"
+    | "computer"
+    | "config"
+    | "delegation"
+    | "drafts"
+    | "draws"
+    | "market"
+    | "refusals"
+    | "signal"
   > & {
     readonly preparer: Preparer;
     readonly order: ClaimOrder;
-    readonly leases: Pick<Leases, "isContended" | "of">;
-    readonly leaseChoice: LeaseChoice;
+    readonly leases: Pick<Leasing, "isContended" | "of">;
+    readonly leaseChoice: LeaseTaker;
     readonly turns: SegmentTurns;
     readonly profit: Profit;
     readonly blocks: BlockMaker;
@@ -369,9 +377,10 @@ export class BatchChoice extends Component<
 
   /** @param usable Wei of the job's allocation that may be reserved at a time. */
   #besideHolds({ job, material }: PreparedJob, self: Self, usable: bigint, want: number): ReturnType<typeof room> {
-    const { config, market } = this.parts;
+    const { config, delegation, market } = this.parts;
     const isOnHold = (one: JobView): boolean => holdsIn(one).has(self.allotmentId);
-    const isDelegated = config.public?.enabled === true && hasHolds(job.spec) && isDelegableJob(job.spec, material);
+    const isDelegated =
+      config.public?.enabled === true && hasHolds(job.spec) && delegation.isDelegableJob(job.spec, material);
     if (!isDelegated && !isOnHold(job)) return { count: want };
     const planned = this.#planned;
     const bondsIn = (one: JobView): bigint =>

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Address, Hex } from "@conun/sdk";
 import { batchRange, ContractError, describeError, isContractError } from "@conun/sdk";
 import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
-import type { NodeLabels } from "../../fleet/pseudonyms/node-labels.ts";
-import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { type Computed, type Computes, checkOutputBytes } from "../../runtime/computer.ts";
 import { keyInJob, type Outcome, type Task } from "../../runtime/execute.ts";
+import type { Material } from "../../runtime/library.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
 import { bundleName } from "../../store/bundles.ts";
@@ -14,12 +14,11 @@ import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
-import type { Checkpoints } from "../checkpoints/checkpoints.ts";
-import type { Leases } from "../leases/leases.ts";
 import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
+import type { Leasing } from "./leasing.ts";
 import { withOutputFiles } from "./output-files.ts";
 import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts";
 
@@ -35,14 +34,16 @@ type Continue = (tasks: readonly Task[]) => Continuation | undefined;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
-  Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
+  Pick<Shared, "bundles" | "client" | "clock" | "config" | "delegation" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
-    readonly checkpoints: Pick<Checkpoints, "attach">;
-    readonly leases: Pick<Leases, "deliver" | "noteFailure">;
+    readonly checkpoints: { attach(tasks: readonly Task[], draft: Draft, material: Material): readonly Task[] };
+    readonly leases: Pick<Leasing, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
-    readonly labels?: Pick<NodeLabels, "record"> | undefined;
+    readonly labels?:
+      | { record(job: JobView, batch: bigint, root: Hex, nodes: readonly (Address | undefined)[]): void }
+      | undefined;
   }
 > {
   readonly #early = new WeakMap<Draft, Promise<DraftResult>>();
@@ -172,7 +173,7 @@ export class BatchRunner extends Component<
     const pay = (steps: bigint) => taskPay(job.spec, stepPrice, steps, providerFee);
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
     const { program, isPrivate } = material;
-    const isDelegable = isDelegableJob(job.spec, material);
+    const isDelegable = this.parts.delegation.isDelegableJob(job.spec, material);
     const work = { job, batch, program, isPrivate, isDelegable, pay, samples, isClaimed: draft.mode === "claim-first" };
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;

@@ -2,8 +2,6 @@ import type { Address } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { decodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { turnaroundSeconds } from "../../fleet/public/check-rules.ts";
-import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
@@ -28,7 +26,7 @@ const SAMPLED_BACKUPS = 8;
 
 /** Decides which open slots are this worker's to take now, so that workers seldom collide and none waits for long. */
 export class ClaimOrder extends Component<
-  Pick<Shared, "clock" | "computer" | "draws" | "market"> & {
+  Pick<Shared, "clock" | "computer" | "delegation" | "draws" | "market"> & {
     readonly pace: JobPace;
     readonly preparer: Pick<Preparer, "turnSeconds">;
     /** Given to a public coordinator. */
@@ -104,7 +102,7 @@ export class ClaimOrder extends Component<
 
   /** Overdue claims that it is this worker's turn to back up; none while the job has free batches that its budget covers. */
   backups(prepared: PreparedJob, self: Self, search: Search): readonly Slot[] {
-    const { clock, market, ownWork, pace, preparer } = this.parts;
+    const { clock, delegation, market, ownWork, pace, preparer } = this.parts;
     const { job } = prepared;
     const fresh = { ...search, want: 1, audits: new Set<bigint>() };
     if (prepared.short?.changedAt !== job.changedAt && pickBatches(job, self, fresh).picks.length > 0) return [];
@@ -115,10 +113,10 @@ export class ClaimOrder extends Component<
     const usual = Math.max(seen, ownWork?.delegatedSeconds(prepared) ?? 0);
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
     // The answers of a public coordinator's nodes wait for their checks.
-    const turnaround = turnaroundSeconds(Math.min(seen, this.#longest(prepared)), job.spec.commitTimeout);
+    const turnaround = delegation.turnaroundSeconds(Math.min(seen, this.#longest(prepared)), job.spec.commitTimeout);
     const withChecks = overdueAfter(turnaround, preparer.turnSeconds);
     const overdueOf = (operator: Address): number | undefined =>
-      pace.isCoordinator(operator) && isDelegableJob(job.spec, prepared.material)
+      pace.isCoordinator(operator) && delegation.isDelegableJob(job.spec, prepared.material)
         ? Math.max(overdue, withChecks)
         : undefined;
     const times = { overdue, overdueOf, offline: job.offline, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };

@@ -25,10 +25,10 @@ import { within } from "../../within.ts";
 import type { Deliveries } from "../duties/deliveries.ts";
 import type { Publisher } from "../duties/publisher.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
-import type { Leases } from "../leases/leases.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
+import type { Leasing } from "./leasing.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Retries } from "./retries.ts";
@@ -49,7 +49,7 @@ export class Committer
     > & {
       readonly deliveries: Pick<Deliveries, "askAhead">;
       readonly doubts: Pick<Doubts, "has">;
-      readonly leases: Pick<Leases, "gathers">;
+      readonly leases: Pick<Leasing, "gathers">;
       readonly preparer: Pick<Preparer, "known" | "longSeconds">;
       readonly profit: Profit;
       readonly publisher: Pick<Publisher, "publish">;

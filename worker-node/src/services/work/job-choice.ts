@@ -1,7 +1,7 @@
+import type { JobSpec } from "@conun/sdk";
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
+import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
 import { Component } from "../../component.ts";
-import type { Containers } from "../../runtime/containers.ts";
-import { judgeContainerJob } from "../../strategy/container-policy.ts";
 import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
@@ -29,7 +29,7 @@ interface JobChoiceParts
     | "policy"
     | "refusals"
   > {
-  readonly containers: Pick<Containers, "gpuRefusalOf" | "mountRefusalOf">;
+  readonly containers: { lateRefusalOf(spec: JobSpec, needs: Resources, traits: ProgramTraits): Refusal | undefined };
   readonly preparer: Preparer;
   readonly profit: Profit;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
@@ -144,14 +144,8 @@ export class JobChoice extends Component<JobChoiceParts> {
 
   /** What may have changed since a job was prepared, such as its user's invitation. */
   lateRefusalOf({ job, needs, material }: Pick<PreparedJob, "job" | "needs" | "material">): Refusal | undefined {
-    const { config, containers, directory } = this.parts;
-    if (needs === undefined) return this.#drained();
-    return (
-      this.#drained() ??
-      judgeContainerJob(job.spec, config, directory.current) ??
-      containers.gpuRefusalOf(needs) ??
-      containers.mountRefusalOf(material.executable.traits.mounts)
-    );
+    const { containers } = this.parts;
+    return this.#drained() ?? (needs && containers.lateRefusalOf(job.spec, needs, material.executable.traits));
   }
 }
 

@@ -1,6 +1,5 @@
 import type { Address, MarketEvent } from "@conun/sdk";
 import { RecentValues } from "@conun/sdk/internal";
-import { nodesIn } from "@conun/sdk/internal/pools";
 import { isAuditSlot, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { WorkRecord } from "../../strategy/backups.ts";
@@ -18,7 +17,10 @@ interface Seen {
 }
 
 /** Learns from the market's events how long each job's batches take all its workers. */
-export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "market">> implements Service {
+export class JobPace
+  extends Component<Pick<Shared, "clock" | "delegation" | "follower" | "market">>
+  implements Service
+{
   readonly #jobs = new WeakMap<JobView, Seen>();
   /** Operators whose results have named public nodes, in any job. Each has a stake, so there are few. */
   readonly #coordinators = new Set<Address>();
@@ -89,7 +91,7 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
     const view = job.batches.get(batch);
     const operator = view && lastAttempt(view, slot)?.operator;
     if (operator === undefined || this.#coordinators.has(operator)) return;
-    if (nodesIn(hint, view?.count ?? 0) !== undefined) this.#coordinators.add(operator);
+    if (this.parts.delegation.namesNodes(hint, view?.count ?? 0)) this.#coordinators.add(operator);
   }
 
   #of(job: JobView): Seen {

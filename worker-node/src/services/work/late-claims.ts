@@ -6,12 +6,12 @@ import { Component } from "../../component.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import type { JobView } from "../../strategy/view.ts";
-import type { Leases } from "../leases/leases.ts";
 import type { Shared } from "../service.ts";
 import type { BatchChoice } from "./batch-choice.ts";
 import { claimsSharedBatches } from "./claim-risk.ts";
 import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
+import type { Leasing } from "./leasing.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 
@@ -21,7 +21,7 @@ interface LateClaimsParts extends Pick<Shared, "account" | "config" | "drafts" |
   readonly batches: Pick<BatchChoice, "claimable">;
   readonly claims: Pick<NotedClaims, "add">;
   readonly committer: Pick<Committer, "claim">;
-  readonly leases: Pick<Leases, "mustClaim">;
+  readonly leases: Pick<Leasing, "mustClaim">;
   readonly preparer: Pick<Preparer, "known" | "longSeconds" | "paceOf">;
   readonly profit: Pick<Profit, "isWorth">;
 }

@@ -1,3 +1,4 @@
+import type { JobSpec } from "@conun/sdk";
 import {
   batchCount,
   batchRange,
@@ -9,7 +10,6 @@ import {
   mayHaveSegments,
 } from "@conun/sdk";
 import { steadyNow, totalSteps } from "@conun/sdk/internal";
-import { sealedTasksIn } from "@conun/sdk/internal/pools";
 import { keeperOf, lotteryBlocksOf, ORDINARY_STEPS } from "@conun/sdk/protocol";
 import type { LoadOptions } from "@conun/sdk/runtimes";
 import { isResumable } from "@conun/vm";
@@ -26,7 +26,6 @@ import { type Capacity, type Needs, needsOf, tasksThatFit } from "../../strategy
 import { batchSeconds, OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
 import { eligibleIn, firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
-import { isLeasable } from "../leases/leasable.ts";
 import type { Shared } from "../service.ts";
 import type { JobPace } from "./job-pace.ts";
 import { checkpointAllowance, isCutShort, isOutOfSteps, type SegmentTiming, SegmentTimings } from "./segments.ts";
@@ -120,7 +119,13 @@ export class Preparer extends Component<
     | "signal"
     | "storages"
     | "wake"
-  > & { readonly capacity: () => Capacity; readonly pace: Pick<JobPace, "steps"> }
+  > & {
+    readonly capacity: () => Capacity;
+    readonly pace: Pick<JobPace, "steps">;
+    readonly isLeasable: (job: JobView) => boolean;
+    /** Undefined for a job that seals no tasks of a stream. */
+    readonly sealedTasksIn: (spec: JobSpec, description: string) => JobView["sealed"];
+  }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
   readonly #newcomers = new Newcomers(this.parts);
@@ -402,7 +407,7 @@ export class Preparer extends Component<
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
     market.annotate(job.id, {
-      sealed: sealedTasksIn(spec, (material.privateJob?.labels ?? material.manifest).description),
+      sealed: this.parts.sealedTasksIn(spec, (material.privateJob?.labels ?? material.manifest).description),
     });
     const hasLottery = lotteryBlocksOf(spec, await account.parameters()) > 0;
     const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork), hasLottery);
@@ -421,7 +426,7 @@ export class Preparer extends Component<
   #needsOf({ spec }: JobView, { executable, manifest, privateJob }: Material): Needs | undefined {
     const { capacity, directory } = this.parts;
     const needs = needsOf(spec, executable.traits);
-    if (needs === undefined || directory.current?.trusted !== true) return needs;
+    if (needs === undefined || !directory.isTrusted) return needs;
     return needsInTrustedLab(needs, (privateJob?.labels ?? manifest).description, capacity());
   }
 
@@ -450,7 +455,7 @@ export class Preparer extends Component<
     const isCut = task.limits.steps > steps;
     const inputBytes = tasks.reduce((sum, { input }) => sum + input.length, 0);
     // A slice that is cut off is lost work. A lease promises no deadline, so the first batch can time the job instead.
-    if ((isCut || job.sealed) && !isSegment && isLeasable(job, this.parts))
+    if ((isCut || job.sealed) && !isSegment && this.parts.isLeasable(job))
       return { ...assumedTiming(), inputBytes, known: new Map() };
     const isPartial = (outcome: Outcome): boolean => isCut && (isSegment ? isCutShort : isOutOfSteps)(outcome);
     const first = await this.#slice(task, steps, "now");

@@ -7,7 +7,6 @@ import { refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
-import type { Seals } from "../streams/seals.ts";
 import type { Announcements } from "./announcements.ts";
 import { type BatchChoice, type Choice, isStillShort } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
@@ -30,7 +29,7 @@ interface ProducerParts
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
   readonly shares: FairShares;
-  readonly seals?: Pick<Seals, "withholds">;
+  readonly seals?: { withholds(job: JobView): boolean };
   readonly lateClaims: LateClaims;
   readonly runner: BatchRunner;
   readonly committer: Committer;

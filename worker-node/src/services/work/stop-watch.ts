@@ -4,7 +4,6 @@ import { hasStopRequest } from "@conun/sdk/internal/pools";
 import { canBeJoined } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { openClaims } from "../../strategy/claims.ts";
-import { trustsAsInvited } from "../../strategy/container-policy.ts";
 import { mayUseAllowance, STOP_SECONDS } from "../../strategy/hand-back.ts";
 import { mayTake } from "../../strategy/policy.ts";
 import { type Forfeited, forfeit, isAbandoned, mayForfeit } from "../../strategy/stop.ts";
@@ -18,20 +17,11 @@ const POLL_MS = 2_000;
 interface StopWatchParts
   extends Pick<
     Shared,
-    | "account"
-    | "client"
-    | "clock"
-    | "computer"
-    | "config"
-    | "directory"
-    | "drafts"
-    | "log"
-    | "market"
-    | "policy"
-    | "signal"
-    | "wake"
+    "account" | "client" | "clock" | "computer" | "config" | "drafts" | "log" | "market" | "policy" | "signal" | "wake"
   > {
   readonly preparer: Pick<Preparer, "endTiming">;
+  /** Whether the owner trusts an account because its user has a valid invitation. */
+  readonly isInvited: (account: string) => boolean;
 }
 
 /** Ends the claimed tasks of a job that its requester or the administrator has stopped. `ClaimCheck` ends the unclaimed ones. */
@@ -86,11 +76,11 @@ export class StopWatch extends Component<StopWatchParts> implements Service {
   }
 
   async #handBack(job: JobView, owner: Address): Promise<void> {
-    const { account, client, clock, computer, config, directory, signal } = this.parts;
+    const { account, client, clock, computer, config, isInvited, signal } = this.parts;
     const { spec } = job;
     const trusted = [...config.accept.requesters, ...config.containers.requesters];
     const requester = job.runOwner ?? spec.requester.toLowerCase();
-    const isTrusted = trusted.includes(requester) || trustsAsInvited(requester, config, directory.current);
+    const isTrusted = trusted.includes(requester) || isInvited(requester);
     if (!isTrusted && !mayForfeit(this.#forfeited, steadyNow() / 1000)) return;
     const refilledBy = clock.now() + STOP_SECONDS + (await account.parameters()).fillTimeout;
     const mayGo = ({ batch, held }: Draft): boolean =>

@@ -1,8 +1,8 @@
 import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { intentSince } from "../../idle/intent.ts";
-import type { Containers } from "../../runtime/containers.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import { expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
@@ -15,7 +15,7 @@ const PUBLISHING_TURNS = 3;
 export class WindDown
   extends Component<
     Pick<Shared, "computer" | "config" | "dataDir" | "drafts" | "gate" | "log" | "startedAt"> & {
-      readonly containers: Pick<Containers, "hasCheckpoint">;
+      readonly containers: { hasCheckpoint(job: JobView, batch: bigint): boolean };
       readonly preparer: Pick<Preparer, "known" | "longSeconds">;
     }
   >

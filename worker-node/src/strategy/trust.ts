@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { batchRange, type JobSpec } from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
-import { batchPay } from "../strategy/watch.ts";
+import { batchPay } from "./watch.ts";
 
 // How far a worker trusts whoever computes for it. The rule speaks of phones; seats of a fleet go by the same.
 
