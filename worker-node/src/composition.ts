@@ -1,11 +1,8 @@
+// With the ABIs of the fee contracts loaded, their errors are decoded too.
+import "@conun/sdk/economy";
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
 import { sealedTasksIn } from "@conun/sdk/internal/pools";
-import { DELEGATION } from "./fleet/public/delegation.ts";
-import { isLeasable } from "./services/leases/leasable.ts";
-import { trustsAsInvited } from "./strategy/container-policy.ts";
-// With the ABIs of the fee contracts loaded, their errors are decoded too.
-import "@conun/sdk/economy";
 import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
 import { BatchReader } from "./chain/batch-reader.ts";
@@ -24,6 +21,7 @@ import { resolversOf } from "./chain/resolvers.ts";
 import { policyOf } from "./config/policy.ts";
 import { openPseudonyms } from "./fleet/pseudonyms/open.ts";
 import { ChainResults } from "./fleet/public/chain-results.ts";
+import { DELEGATION } from "./fleet/public/delegation.ts";
 import { ExposureReview } from "./fleet/public/exposure-review.ts";
 import { OwnWorkLimit } from "./fleet/public/own-work-limit.ts";
 import { openNodePay } from "./fleet/public/pay/open.ts";
@@ -69,6 +67,7 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { JobUsers } from "./services/job-users.ts";
+import { isLeasable } from "./services/leases/leasable.ts";
 import { LeaseChoice } from "./services/leases/lease-choice.ts";
 import { Leases } from "./services/leases/leases.ts";
 import { TaskLogs } from "./services/logs/task-logs.ts";
@@ -137,6 +136,7 @@ import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
+import { trustsAsInvited } from "./strategy/container-policy.ts";
 import type { CostBasis } from "./strategy/reckoning.ts";
 import type { Usage } from "./strategy/resources.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
