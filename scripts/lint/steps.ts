@@ -1,6 +1,7 @@
 import { globSync } from "node:fs";
 import { run } from "../lib/run.ts";
 import { at, bin, ROOT } from "../lib/workspace.ts";
+import { coreProblems } from "./core.ts";
 import { cycleProblems } from "./cycles.ts";
 import { layerProblems } from "./layers.ts";
 import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
@@ -48,7 +49,10 @@ const packages: Step = {
     [...importProblems(), ...exampleProblems(), ...allManifestProblems(), ...versionProblems()].join("\n"),
 };
 
-const layers: Step = { name: "layers", check: async () => [...layerProblems(), ...cycleProblems()].join("\n") };
+const layers: Step = {
+  name: "layers",
+  check: async () => [...coreProblems(), ...layerProblems(), ...cycleProblems()].join("\n"),
+};
 
 /** What decides the checks of the Solidity, which take two thirds of the time: the sources, the settings and the tools. */
 const solidityInputs = (): string[] => [

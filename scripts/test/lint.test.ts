@@ -3,9 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
+import { boundaryProblems, coreSources, outwardImports } from "../lint/core.ts";
 import { cyclesIn } from "../lint/cycles.ts";
 import { upwardImports } from "../lint/layers.ts";
 import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
+import { REMAINING_IMPORTS } from "../lint/remaining-imports.ts";
 import { remembered } from "../lint/remembered.ts";
 
 describe("lint: packages", () => {
@@ -73,6 +75,87 @@ describe("lint: the requester's layers", () => {
     expect(upwardImports("track/a.ts", 'import type { Job } from "../job.ts";')).to.have.length(1);
     expect(upwardImports("children/repost/a.ts", 'await import("../../submit/pay.ts");')).to.have.length(1);
     expect(upwardImports("new/a.ts", "")[0]).to.include("has no layer");
+  });
+});
+
+describe("lint: the core", () => {
+  const entry = (file) => ({ "conun-source": `./src/${file}` });
+  const exports = { ".": entry("index.ts"), "./internal": entry("internal.ts"), "./pay": entry("pay/index.ts") };
+  const SDK = {
+    "sdk/package.json": JSON.stringify({ exports }),
+    "sdk/src/index.ts": 'export * from "./abort.ts";\nexport type * from "./fleets/label.ts";',
+    "sdk/src/abort.ts": "export function sleep() {}",
+    "sdk/src/fleets/label.ts": "export interface Label {}",
+    "sdk/src/pay/index.ts": 'export { sleep } from "../abort.ts";',
+    "sdk/src/internal.ts": [
+      'import { draw } from "./access/quota.ts";',
+      'export { sleep } from "./abort.ts";',
+      'export {\n  type Directory,\n  read as readDirectory,\n} from "./access/directory.ts";',
+      'export const loadImages = () => import("./node/images/build.ts");',
+      "export const drawAll = () => draw(1);",
+    ].join("\n"),
+  };
+  const outward = (file, source) => {
+    const files = { ...SDK, [file]: source };
+    return outwardImports(Object.keys(files), (path) => files[path])[file] ?? [];
+  };
+  const WORKER = "worker-node/src/new/file.ts";
+
+  it("takes a new file for core, and sees its imports of values, of types and on demand", () => {
+    for (const source of [
+      'import { Fleet } from "../fleet/a.ts";',
+      'import type { Fleet } from "../fleet/a.ts";',
+      'export * from "../fleet/a.ts";',
+      'const { Fleet } = await import("../fleet/a.ts");',
+      'void import("../fleet/a.ts").then(start);',
+      'type Fleet = import("../fleet/a.ts").Fleet;',
+    ]) {
+      expect(outward(WORKER, source), source).to.deep.equal(["worker-node/src/fleet/a.ts"]);
+    }
+    expect(outward(WORKER, 'import "../fleet-like/a.ts";\nimport { Wallet } from "ethers";')).to.deep.equal([]);
+  });
+
+  it("follows a name through an entry point to its file", () => {
+    for (const [source, expected] of [
+      ['import { sleep } from "@conun/sdk";', []],
+      ['import { sleep as Directory } from "@conun/sdk/internal";', []],
+      ['const { sleep } = await import("@conun/sdk/internal");', []],
+      ['(await import("@conun/sdk/internal")).sleep();', []],
+      ['import { type Label, sleep } from "@conun/sdk";', ["sdk/src/fleets/label.ts"]],
+      ['import {\n  readDirectory,\n  sleep,\n} from "@conun/sdk/internal";', ["sdk/src/access/directory.ts"]],
+      ['const { readDirectory: read } = await import("@conun/sdk/internal");', ["sdk/src/access/directory.ts"]],
+      ['import { loadImages } from "@conun/sdk/internal";', ["sdk/src/node/images/build.ts"]],
+      ['import { drawAll } from "@conun/sdk/internal";', ["sdk/src/access/quota.ts"]],
+      ['import { sleep } from "@conun/sdk/pay";', ["sdk/src/pay/index.ts"]],
+      ['import * as sdk from "@conun/sdk";', ["sdk/src/fleets/label.ts"]],
+      ['import { unknown } from "@conun/sdk";', ["sdk/src/fleets/label.ts"]],
+    ]) {
+      expect(outward(WORKER, source), source).to.deep.equal(expected);
+    }
+  });
+
+  it("reads Solidity", () => {
+    const source = 'import {Veto} from "../governance/Veto.sol";\nimport {Ids} from "../libraries/Ids.sol";';
+    expect(outward("contracts/market/New.sol", source)).to.deep.equal(["contracts/governance/Veto.sol"]);
+    expect(coreSources()).to.include("contracts/market/JobMarket.sol");
+  });
+
+  it("lets roots, front ends and extensions import extensions, and the core import none of them", () => {
+    for (const file of ["composition.ts", "commands/start.ts", "phones/crew.ts"]) {
+      const path = `worker-node/src/${file}`;
+      expect(outward(path, 'import type { Directory } from "@conun/sdk/internal";'), file).to.deep.equal([]);
+      expect(outward(WORKER, `import "../${file}";`)).to.deep.equal([path]);
+    }
+  });
+
+  it("allows only the listed imports, and has the list shrink", () => {
+    const listed = { "sdk/src/a.ts": ["sdk/src/pay/x.ts"] };
+    expect(boundaryProblems(listed, listed)).to.deep.equal([]);
+    const more = { "sdk/src/a.ts": ["sdk/src/pay/x.ts", "sdk/src/pay/y.ts"] };
+    expect(boundaryProblems(more, listed).join()).to.match(/^sdk.src.a.ts is core, and imports .*y.ts \(payments\)/);
+    expect(boundaryProblems({}, listed).join()).to.include("no longer imports sdk/src/pay/x.ts");
+    // Lower this number with the list.
+    expect(Object.values(REMAINING_IMPORTS).flat()).to.have.length(57);
   });
 });
 

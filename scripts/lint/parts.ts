@@ -1,0 +1,84 @@
+// Which files are the core, and which are not: docs/contributing/architecture.md, "The core and its extensions".
+
+/** Files and folders, below the folder that is their key. */
+type Places = Readonly<Record<string, readonly string[]>>;
+
+/** Every source file here is core, unless it is named below. */
+export const CORE_FOLDERS: readonly string[] = [
+  "contracts",
+  "vm/src",
+  "sdk/src",
+  "worker-node/src",
+  "storage-node/src",
+];
+
+const EXTENSIONS = {
+  payments: {
+    contracts: ["pay", "src/pay.ts", "src/deploy/pay.ts"],
+    "sdk/src": ["pay", "node/pay-store.ts"],
+  },
+  governance: {
+    contracts: ["governance", "payment", "local", "token/TokenSale.sol", "token/VestingVault.sol", "src/upgrade.ts"],
+    "contracts/src/deploy": ["decision.ts", "economy.ts", "local-economy.ts", "upgrade.ts"],
+    "sdk/src": ["economy"],
+  },
+  "private networks": {
+    contracts: ["network", "src/deploy/network.ts", "src/deploy/takeover.ts"],
+    "sdk/src": ["access", "mailbox", "members", "status", "rpc/members", "pools/network-pool.ts"],
+    "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts"],
+    "sdk/src/requester": [
+      "streams",
+      "pools/streamed-results.ts",
+      "results/trusted-lab.ts",
+      "settle/administrator-stop.ts",
+      "track/leases.ts",
+      "track/receive.ts",
+      "verify/streamed-batches.ts",
+    ],
+    "worker-node/src/services": ["leases", "streams", "directory-watch.ts", "job-users.ts", "member-watch.ts"],
+    "storage-node/src": ["funding", "group", "mailbox"],
+  },
+  containers: {
+    "sdk/src/node": ["containers", "files", "images", "local-containers.ts"],
+    "sdk/src/runtimes": ["cuda.ts", "missing-network.ts"],
+    "worker-node/src": ["services/checkpoints", "store/image-blocks.ts", "strategy/container-policy.ts"],
+    "worker-node/src/runtime": ["containers.ts", "gpu-watch.ts", "mount-watch.ts"],
+  },
+  fleets: {
+    "sdk/src": ["fleets"],
+    "worker-node/src": ["fleet", "phones", "store/shared"],
+    "storage-node/src": ["exclusion-lists.ts", "exclusion-routes.ts"],
+  },
+} satisfies Record<string, Places>;
+
+/** The worker's commands, page, metrics and alerts. Like `cli/` and `app/`, they present every part. */
+const FRONT_ENDS: Places = {
+  "worker-node/src": ["alerts", "cli", "commands", "doctor", "earnings", "monitor", "page", "simulate", "lab-log.ts"],
+};
+
+/** They put a deployment, a requester, a worker or a storage service together from the core and the extensions. */
+const ROOTS: Places = {
+  "contracts/src/deploy": ["deploy.ts"],
+  "sdk/src": ["node/conun.ts", "storage/service/stand-ins.ts", "testing/market.ts"],
+  "worker-node/src": ["main.ts", "run.ts", "node.ts", "worker.ts", "composition.ts"],
+  "worker-node/src/runtime": ["computing.ts"],
+  "worker-node/src/store": ["open-keeper.ts"],
+  "storage-node/src": ["service.ts", "http-app.ts", "http-server.ts"],
+};
+
+export type Part = "core" | keyof typeof EXTENSIONS | "front ends" | "composition roots";
+
+const PLACES = { ...EXTENSIONS, "front ends": FRONT_ENDS, "composition roots": ROOTS };
+
+/** The part of each file or folder that is named above. */
+export const NAMED_PLACES: ReadonlyMap<string, Part> = new Map(
+  Object.entries(PLACES).flatMap(([part, places]) =>
+    Object.entries<readonly string[]>(places).flatMap(([folder, names]) =>
+      names.map((name): [string, Part] => [`${folder}/${name}`, part as Part]),
+    ),
+  ),
+);
+
+/** @param file Its path in the repository. */
+export const partOf = (file: string): Part =>
+  [...NAMED_PLACES].find(([place]) => `${file}/`.startsWith(`${place}/`))?.[1] ?? "core";

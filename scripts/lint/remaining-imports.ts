@@ -1,0 +1,71 @@
+/**
+ * The imports by which the core still reaches into extensions. Add none: the lint fails on an entry that is no longer
+ * needed, and its test on a longer list.
+ */
+export const REMAINING_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  "sdk/src/history/chain/log.ts": ["sdk/src/economy/events.ts"],
+  "sdk/src/history/chain/source.ts": ["sdk/src/economy/abis.ts"],
+  "sdk/src/node/networks.ts": ["sdk/src/members/list.ts"],
+  "sdk/src/node/requirements/pip.ts": ["sdk/src/node/images/conda-install.ts"],
+  "sdk/src/pools/read.ts": ["sdk/src/pools/network-pool.ts"],
+  "sdk/src/private/posting.ts": ["sdk/src/pools/network-pool.ts", "sdk/src/status/names.ts"],
+  "sdk/src/requester/children/stop.ts": ["sdk/src/access/stopped-jobs.ts", "sdk/src/requester/track/leases.ts"],
+  "sdk/src/requester/logs/read.ts": ["sdk/src/status/names.ts"],
+  "sdk/src/requester/logs/source.ts": ["sdk/src/requester/track/leases.ts"],
+  "sdk/src/requester/on-demand.ts": [
+    "sdk/src/requester/settle/administrator-stop.ts",
+    "sdk/src/requester/track/leases.ts",
+  ],
+  "sdk/src/requester/plan/chain-view.ts": ["sdk/src/access/allowance.ts"],
+  "sdk/src/requester/plan/lengths.ts": ["sdk/src/access/limits.ts"],
+  "sdk/src/requester/plan/load.ts": ["sdk/src/access/methods.ts"],
+  "sdk/src/requester/plan/pool-workers.ts": ["sdk/src/runtimes/cuda.ts", "sdk/src/status/names.ts"],
+  "sdk/src/requester/pools/backups.ts": ["sdk/src/requester/track/leases.ts"],
+  "sdk/src/requester/pools/details.ts": ["sdk/src/runtimes/missing-network.ts"],
+  "sdk/src/requester/pools/early-checks.ts": ["sdk/src/requester/pools/streamed-results.ts"],
+  "sdk/src/requester/pools/results.ts": [
+    "sdk/src/requester/pools/streamed-results.ts",
+    "sdk/src/requester/track/leases.ts",
+    "sdk/src/status/names.ts",
+  ],
+  "sdk/src/requester/results/reader.ts": ["sdk/src/requester/results/trusted-lab.ts"],
+  "sdk/src/requester/run/job-run.ts": ["sdk/src/status/waiting-watch.ts"],
+  "sdk/src/requester/segments/long-run.ts": ["sdk/src/requester/settle/administrator-stop.ts"],
+  "sdk/src/requester/settle/await-claims.ts": [
+    "sdk/src/mailbox/http.ts",
+    "sdk/src/mailbox/protocol.ts",
+    "sdk/src/requester/track/leases.ts",
+  ],
+  "sdk/src/requester/submit/first-tasks.ts": [
+    "sdk/src/requester/track/leases.ts",
+    "sdk/src/runtimes/missing-network.ts",
+  ],
+  "sdk/src/requester/submit/pay.ts": ["sdk/src/access/allowance.ts"],
+  "sdk/src/requester/track/explain-task.ts": ["sdk/src/requester/track/leases.ts"],
+  "sdk/src/requester/track/nodes.ts": ["sdk/src/fleets/exclusion-list.ts", "sdk/src/fleets/node-label.ts"],
+  "sdk/src/requester/track/unsolved.ts": ["sdk/src/access/stopped-jobs.ts"],
+  "sdk/src/requester/verify/arrival.ts": ["sdk/src/fleets/node-label.ts"],
+  "sdk/src/requester/verify/spot-checker.ts": [
+    "sdk/src/requester/track/receive.ts",
+    "sdk/src/requester/verify/streamed-batches.ts",
+  ],
+  "sdk/src/rpc/provider.ts": ["sdk/src/rpc/members/pool.ts"],
+  "sdk/src/transactions/top-up.ts": ["sdk/src/access/allowance.ts"],
+  "storage-node/src/files/routes.ts": ["storage-node/src/funding/funding.ts", "storage-node/src/funding/releases.ts"],
+  "storage-node/src/http-call.ts": [
+    "storage-node/src/exclusion-lists.ts",
+    "storage-node/src/group/group.ts",
+    "storage-node/src/mailbox/mailboxes.ts",
+  ],
+  "storage-node/src/ledger.ts": ["storage-node/src/funding/tables.ts", "storage-node/src/group/tables.ts"],
+  "worker-node/src/installation/service/proof.ts": ["worker-node/src/store/shared/membership.ts"],
+  "worker-node/src/runtime/execute.ts": ["sdk/src/mailbox/channel-protocol.ts"],
+  "worker-node/src/services/status/worker-status.ts": [
+    "worker-node/src/fleet/public/pay/report.ts",
+    "worker-node/src/fleet/status.ts",
+    "worker-node/src/phones/messages.ts",
+    "worker-node/src/runtime/containers.ts",
+  ],
+  "worker-node/src/services/work/output-files.ts": ["sdk/src/node/files/upload.ts"],
+  "worker-node/src/strategy/view.ts": ["sdk/src/mailbox/channel-protocol.ts"],
+};
