@@ -14,7 +14,6 @@ import { wheelOf } from "../../sdk/test/support/wheel.ts";
 import { writeChannel } from "../../test/lib/conda-channel.ts";
 import { volume } from "../../test/lib/volume.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
-import { saveFolderState, withFolderState } from "../src/commands/job/record/folder-record.ts";
 import { planRerun } from "../src/commands/job/reuse/rerun.ts";
 import { postedOf } from "../src/commands/job/reuse/select.ts";
 import { keyFinder } from "../src/commands/pipeline/key.ts";
@@ -49,7 +48,8 @@ async function finish(out, { command, tasks }) {
   }));
   rmSync(out, { recursive: true, force: true });
   const state = { runs: [{ id: "0x1", command }], entries, leftovers: [], tables: [] };
-  await withFolderState(out, signal, () => saveFolderState(out, state));
+  mkdirSync(join(out, ".conun-results"), { recursive: true });
+  writeFileSync(join(out, ".conun-results", "record.jsonl"), JSON.stringify({ version: 1, ...state }));
   for (const { name } of entries) writeFileSync(join(out, name), "result");
 }
 

@@ -2,8 +2,9 @@ import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { expect } from "chai";
 import { comparerOf } from "../src/commands/job/containers/compare.ts";
 import { checkedOptions } from "../src/commands/job/containers/settings.ts";
-import { hasOwnIndex, writeIndex } from "../src/commands/job/results/index-file.ts";
-import { failureRow, ResultFolder } from "../src/commands/job/results/results.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
+import { hasOwnIndex, indexText } from "../src/commands/job/results/index-file.ts";
+import { failureRow } from "../src/commands/job/results/results.ts";
 import { adviceOn } from "../src/commands/program/advice.ts";
 import { createProgram } from "../src/program.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
@@ -120,7 +121,7 @@ describe("container jobs on the command line", () => {
 
   it("saves a failed task's standard error until the task is redone, and marks unverified results", async () => {
     const names = ["a", "b"];
-    const folder = await ResultFolder.open(path("out"), 2, names);
+    const folder = await new ResultsFolder(path("out")).openWriter(2, names);
     const result = { kind: "halted", code: 0, steps: 1n, output: bytes("ok") };
     await folder.write({ ...result, index: 0, code: 3, log: bytes("no such model"), reason: "Why." });
     await folder.write({ ...result, index: 1, doubt: "unverified" });
@@ -130,13 +131,8 @@ describe("container jobs on the command line", () => {
       `exit code 3; output in ${path("out", ".failed", "a")}; standard error in ${log}; Why.`,
     ]);
     expect(await readFile(log, "utf8")).to.equal("no such model");
-    await writeIndex(
-      path("out"),
-      names,
-      folder,
-      { spec: { batchSize: 1, taskCount: 2n }, batches: new Map() },
-      "trust",
-    );
+    const state = { spec: { batchSize: 1, taskCount: 2n }, batches: new Map() };
+    await new ResultsFolder(path("out")).writeIndex(indexText(names, folder, state, "trust"));
     expect(await readFile(path("out", "index.csv"), "utf8")).to.match(/,guarantee\na,,3,.*,trust\nb,.*,unverified\n$/);
     expect(await hasOwnIndex(path("out"))).to.equal(true);
     await folder.remove(0);

@@ -15,8 +15,8 @@ import { loadOutput, withStoredOutput } from "../../sdk/src/requester/pools/stor
 import { agreementOf } from "../../sdk/src/requester/verify/compare-stored.ts";
 import { asOnWindows, linuxPaths } from "../../test/lib/file-names.ts";
 import { volume } from "../../test/lib/volume.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { Recorder } from "../src/commands/job/results/recorder.ts";
-import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const { signal } = new AbortController();
@@ -72,7 +72,7 @@ describe("the names of a task's files", function () {
   async function saved(result) {
     const out = path(`results-${++folders}`);
     const state = { runs: [{ id: "0x1" }], entries: [{ name: "0.out", run: 0, task: 0 }], leftovers: [], tables: [] };
-    const folder = await ResultFolder.open(out, 1, undefined, new Recorder(out, state, "0x1", { signal }));
+    const folder = await new ResultsFolder(out).openWriter(1, undefined, new Recorder(out, state, "0x1", { signal }));
     await folder.write(result);
     return { out, folder, tree: treeOf(`${out}/0.out`) };
   }
@@ -140,7 +140,7 @@ describe("the names of a task's files", function () {
         names.map((name) => ({ name: Buffer.from(name), content: bytes("x") })),
       );
       const out = path(`results-${++folders}`);
-      const folder = await ResultFolder.open(out, 1);
+      const folder = await new ResultsFolder(out).openWriter(1);
       await folder.write({ ...SUCCESS, output });
       expect([...treeOf(out).keys()]).to.deep.equal(["0.out"]);
       expect(folder.unreadable).to.contain("cannot be read");

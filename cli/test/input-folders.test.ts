@@ -3,7 +3,8 @@ import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { expect } from "chai";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
-import { writeIndex } from "../src/commands/job/results/index-file.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
+import { indexText } from "../src/commands/job/results/index-file.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const TOKEN = `ghp_${"a1".repeat(18)}`;
@@ -30,7 +31,7 @@ describe("what a job's inputs include and skip", () => {
     return { contents, notes };
   };
   const failureOf = (source) => opened(source).catch((error) => error);
-  const index = (folder) => writeIndex(path(folder), [], { reused: new Map() }, undefined);
+  const index = (folder) => new ResultsFolder(path(folder)).writeIndex(indexText([], { reused: new Map() }));
 
   for (const kind of ["inputs", "folder"]) {
     describe(`with ${kind === "inputs" ? "--inputs" : "a folder"}`, () => {

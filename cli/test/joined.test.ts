@@ -2,8 +2,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import type { ConunError, TaskResult } from "@conun/sdk";
 import { expect } from "chai";
 import { withArchive } from "../../sdk/src/files/archive.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { checkTable, rememberTable, writeTable } from "../src/commands/job/results/joined.ts";
-import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("one table of inputs and results", () => {
@@ -23,7 +23,7 @@ describe("one table of inputs and results", () => {
     const jobId = `0x${++jobs}`;
     const path = folder.path(`${jobId}.csv`);
     await rememberTable(jobId, path, { columns: ["n"], separator, read: () => outputs.map((_, n) => [`${n}`]) });
-    const results = await ResultFolder.open(folder.path(jobId), outputs.length);
+    const results = await new ResultsFolder(folder.path(jobId)).openWriter(outputs.length);
     for (const [index, one] of outputs.entries()) {
       const [code, text] = typeof one === "number" ? [one, ""] : [0, one];
       const result = { index, kind: "halted", code, steps: 1n, final: true, output: Buffer.from(text ?? "") };
@@ -63,7 +63,7 @@ describe("one table of inputs and results", () => {
 
   it("keeps an input with a Unicode line separator in one row", async () => {
     await rememberTable("0xa", folder.path("a.csv"), { columns: ["n"], read: () => [["a\u2028b"]] });
-    await writeTable("0xa", await ResultFolder.open(folder.path("a"), 1));
+    await writeTable("0xa", await new ResultsFolder(folder.path("a")).openWriter(1));
     expect(await readFile(folder.path("a.csv"), "utf8")).to.contain("\na\u2028b,,no result\n");
   });
 

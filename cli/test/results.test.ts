@@ -5,8 +5,9 @@ import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts";
 import { asOnWindows } from "../../test/lib/file-names.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { checkTable } from "../src/commands/job/results/joined.ts";
-import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
+import { checkFolder, outcome, requireAllOk } from "../src/commands/job/results/results.ts";
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
 import { requireDistinctNames } from "../src/commands/job/results/writable-names.ts";
 import { makeFolder, replaceFile, writing } from "../src/files.ts";
@@ -34,7 +35,7 @@ describe("results", () => {
   const folder = temporaryFolder();
 
   it("are files named by task, in an order that sorts", async () => {
-    const files = await ResultFolder.open(folder.path("out"), 101);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(101);
     for (const index of [100, 7]) await files.write(result(index, `task ${index}`));
     expect((await readdir(folder.path("out"))).sort()).to.deep.equal(["007.out", "100.out"]);
     expect(await readFile(folder.path("out", "007.out"), "utf8")).to.equal("task 7");
@@ -42,7 +43,7 @@ describe("results", () => {
   });
 
   it("the same bytes may be written again, others are refused and the file stays", async () => {
-    const files = await ResultFolder.open(folder.path("out"), 1);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(1);
     await files.write(result(0, "same"));
     await files.write(result(0, "same"));
     let caught: unknown;
@@ -54,7 +55,7 @@ describe("results", () => {
   });
 
   it("the fragment that an interrupted write left is completed, but a shorter result is not", async () => {
-    const files = await ResultFolder.open(folder.path("out"), 3);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(3);
     const whole = "1".repeat(5000);
     for (const [index, length] of [0, 4096, 2].entries())
       await writeFile(folder.path("out", `${index}.out`), whole.slice(0, length));
@@ -86,7 +87,7 @@ describe("results", () => {
   });
 
   it("a task that is written again counts once", async () => {
-    const files = await ResultFolder.open(folder.path("out"), 2);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(2);
     for (const index of [0, 1, 0]) await files.write(result(index, "same", index));
     expect(files.outcomes).to.include({ count: 2, failed: 1 });
     expect(files.failures()).to.have.length(1);
@@ -103,7 +104,7 @@ describe("results", () => {
       inputRegion({ stdin: new Uint8Array(0) }),
       limits,
     );
-    const files = await ResultFolder.open(folder.path("out"), 2);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(2);
     await files.write({ ...result(0, ""), output: Buffer.from(ended.output) });
     expect(await readFile(folder.path("out", "0.out", "12:00.csv"), "utf8")).to.equal("a");
     expect(files.unreadable).to.equal(undefined);
@@ -114,7 +115,7 @@ describe("results", () => {
   });
 
   it("a result that is removed for a retry counts as missing", async () => {
-    const files = await ResultFolder.open(folder.path("out"), 2);
+    const files = await new ResultsFolder(folder.path("out")).openWriter(2);
     for (const index of [0, 1]) await files.write(result(index, "no", 3));
     await files.remove(0);
     expect(files.outcomes).to.include({ count: 1, failed: 1 });
@@ -124,7 +125,7 @@ describe("results", () => {
   it("a folder that cannot be made is an error", async () => {
     await writeFile(folder.path("file"), "");
     let caught: unknown;
-    await ResultFolder.open(folder.path("file"), 1).catch((error: unknown) => {
+    await new ResultsFolder(folder.path("file")).openWriter(1).catch((error: unknown) => {
       caught = error;
     });
     expect(caught).to.be.instanceOf(Error);
@@ -158,7 +159,7 @@ describe("results", () => {
     await writeFile(folder.path("in-the-way"), "");
     expect(await failure(folder.path("in-the-way"))).to.equal("USAGE");
     expect(await failure(folder.path("in-the-way", "deeper"))).to.equal("USAGE");
-    await ResultFolder.open(folder.path("made"), 1).then((files) => files.write(result(0, "")));
+    await new ResultsFolder(folder.path("made")).openWriter(1).then((files) => files.write(result(0, "")));
     expect(await failure(folder.path("made"))).to.equal("OUTPUT_EXISTS");
     expect(await failure(folder.path("made"), true)).to.equal(undefined);
   });

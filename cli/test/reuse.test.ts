@@ -4,21 +4,12 @@ import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { contentCid, deriveSeed } from "@conun/sdk/storage";
 import { expect } from "chai";
 import fc from "fast-check";
-import {
-  appendChange,
-  beginWriting,
-  readFolderState,
-  saveFolderState,
-  withFolderState,
-  writersOf,
-} from "../src/commands/job/record/folder-record.ts";
 import { applyChange } from "../src/commands/job/record/folder-state.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { inspect, removeResults } from "../src/commands/job/results/own-files.ts";
 import { Recorder } from "../src/commands/job/results/recorder.ts";
-import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { programIdentity, readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
 import { postedInputs } from "../src/commands/job/reuse/posted-inputs.ts";
-import { rearrange } from "../src/commands/job/reuse/rearrange.ts";
 import { postedOf, selectTasks } from "../src/commands/job/reuse/select.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -86,16 +77,21 @@ describe("the record of a results folder", () => {
     leftovers: [],
     tables: [],
   });
-  const save = (state) => withFolderState(path(), signal, () => saveFolderState(path(), state));
-  const read = () => readFolderState(path(), signal);
+  const folder = () => new ResultsFolder(path());
+  const save = async (state) => {
+    await mkdir(hidden(""), { recursive: true });
+    await writeFile(hidden("record.jsonl"), JSON.stringify({ version: 1, ...state }));
+  };
+  const read = () => folder().read(signal);
   const result = (index, text) => ({ index, kind: "halted", code: 0, steps: 1n, output: Buffer.from(text) });
-  const open = (state) => ResultFolder.open(path(), 0, undefined, new Recorder(path(), state, "0x1", { signal }));
+  const open = (state) => folder().openWriter(0, undefined, new Recorder(path(), state, "0x1", { signal }));
 
   it("survives a cut line and an interrupted renumbering", async () => {
     await save(stateOf("0.out"));
     await writeFile(hidden("moving.0-0"), "result");
     await appendFile(hidden("record.jsonl"), '\n{"type":"ta');
-    await appendChange(path(), { type: "table", digest: "later" });
+    await using recorder = await folder().openRecorder("0x1", 1, { signal });
+    await recorder.tables.add("later");
     expect((await read()).tables).to.eql(["later"]);
     expect(await readFile(path("0.out"), "utf8")).to.equal("result");
   });
@@ -111,13 +107,18 @@ describe("the record of a results folder", () => {
 
   it("is changed by one command at a time, and a dead one holds nothing up", async () => {
     await save(stateOf());
-    const add = (state) => saveFolderState(path(), { ...state, tables: [...state.tables, "one"] });
-    await Promise.all([1, 2, 3].map(() => withFolderState(path(), signal, add)));
-    expect((await read()).tables).to.have.length(3);
-    await using _ = await beginWriting(path());
-    const [own] = await writersOf(path());
+    const plan = { tasks: [], state: await read() };
+    const assign = (id) => folder().assign({ id }, plan, signal);
+    const ends = await Promise.all(["0x2", "0x3", "0x4"].map((id) => codeOf(assign(id))));
+    await using _ = ends.find((end) => end !== "OUTPUT_EXISTS");
+    expect(ends.filter((end) => end === "OUTPUT_EXISTS")).to.have.length(2);
+    plan.state = await read();
+    expect(plan.state.runs).to.have.length(2);
+    expect(await codeOf(assign("0x5"))).to.equal("OUTPUT_EXISTS");
+    const own = hidden((await readdir(hidden(""))).find((name) => name.startsWith("writer.")));
     await rename(own, own.replace(`.${process.pid}.`, `.${spawnSync(process.execPath, ["-v"]).pid}.`));
-    expect(await writersOf(path())).to.eql([]);
+    await using _next = await assign("0x5");
+    expect((await read()).runs).to.have.length(3);
   });
 
   it("keeps an edit of a refuted result, and no longer counts it or a missing one as checked", async () => {
@@ -172,7 +173,8 @@ describe("the record of a results folder", () => {
       await (await open(state)).write(failure("first"));
       expect(await textOf(".failed")).to.equal("first");
       await save(state);
-      await rearrange(path(), await read(), { tasks: [{ name, input: name, seedIndex: 0 }] }, { id: "0x2" }, signal);
+      const plan = { tasks: [{ name, input: name, seedIndex: 0 }], state };
+      await using _ = await folder().assign({ id: "0x2" }, plan, signal);
       expect(await textOf(".failed")).to.equal("ENOENT");
     });
   });

@@ -3,9 +3,8 @@ import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { expect } from "chai";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { inputNamed, numberWarning } from "../src/commands/job/record/task-numbers.ts";
-import { openRecorder } from "../src/commands/job/results/open-recorder.ts";
-import { ResultFolder } from "../src/commands/job/results/results.ts";
-import { sampleNames, sampleText, writeSamples } from "../src/commands/job/results/samples.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
+import { sampleNames, sampleText } from "../src/commands/job/results/samples.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("the samples of a table", () => {
@@ -18,12 +17,12 @@ describe("the samples of a table", () => {
   }
 
   async function write(jobId, samples) {
-    const out = folder.path("out");
-    await using recorder = await openRecorder(out, jobId, samples.length, { signal: new AbortController().signal });
-    const results = await ResultFolder.open(out, samples.length, undefined, recorder);
+    const out = new ResultsFolder(folder.path("out"));
+    await using recorder = await out.openRecorder(jobId, samples.length, { signal: new AbortController().signal });
+    const results = await out.openWriter(samples.length, undefined, recorder);
     for (const index of samples.keys().drop(1))
       await results.write({ index, kind: "halted", code: index === 1 ? 3 : 0, steps: 1n, output: Buffer.from("x") });
-    return await writeSamples(out, samples, results);
+    return await out.writeSamples(samples, results);
   }
 
   it("are named by the column with the best header, or else by a first column without numbers", async () => {
@@ -61,7 +60,8 @@ describe("the samples of a table", () => {
     expect(await write("0xb2", ["c", "d"])).to.eql({});
     expect(await readFile(path, "utf8")).to.contain("b,1.out");
     await rm(folder.path("out", "1.out"));
-    await using _ = await openRecorder(folder.path("out"), "0xc3", 2, { signal: new AbortController().signal });
+    const out = new ResultsFolder(folder.path("out"));
+    await using _ = await out.openRecorder("0xc3", 2, { signal: new AbortController().signal });
     expect(existsSync(path)).to.equal(false);
   });
 

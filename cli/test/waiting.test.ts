@@ -5,9 +5,9 @@ import { expect } from "chai";
 import { chainTime } from "../../sdk/src/client/time.ts";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
+import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { disputedFailure } from "../src/commands/job/results/guarantee.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
-import { ResultFolder } from "../src/commands/job/results/results.ts";
 import {
   disputesText,
   evidenceText,
@@ -339,8 +339,8 @@ describe("results that are not final", () => {
   const open = async (...roots: string[]) => {
     const batches = new Map([[0n, { batch: 0n, assignments: roots.map((resultRoot) => ({ resultRoot })) }]]);
     const job = { id: "0x1234567890", state: async () => ({ batches }) } as unknown as Job;
-    const out = folder.path("out");
-    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), {
+    const out = new ResultsFolder(folder.path("out"));
+    return new NotFinalFolder(job, out, await out.openWriter(1, ["a.txt"]), {
       note: (line) => void notes.push(line),
       detail() {},
     });

@@ -8,7 +8,7 @@ import { attachJob } from "../job/job-id.ts";
 import { folderOf } from "../job/map.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { readRecord } from "../job/record/record.ts";
-import { ResultFolder } from "../job/results/results.ts";
+import { ResultsFolder } from "../job/results/folder.ts";
 import { requireFraudProofs } from "./provable.ts";
 
 export interface OutputsOptions {
@@ -39,14 +39,14 @@ export async function outputsCommand(context: Context, id: string, options: Outp
     return;
   }
   const to = options.out ?? folderOf(job.id);
-  const folder = await ResultFolder.open(to, Number(job.spec.taskCount), (await readRecord(job.id)).names);
+  const writer = await new ResultsFolder(to).openWriter(Number(job.spec.taskCount), (await readRecord(job.id)).names);
   await confirmSpending(context, `Pay ${most} for outputs that are missing from storage?`);
   const { results, unshown, spent } = await job.requestOutputs({
     maxCoins,
     signal,
     onWait: (open, until) => out.note(`waiting for ${open} chunks, until ${timeText(until)} at the latest`),
   });
-  for (const result of results) await folder.write(result);
+  for (const result of results) await writer.write(result);
   out.result(
     { ok: unshown.length === 0, jobId: job.id, out: to, written: results.length, unshown, spent },
     pairs([

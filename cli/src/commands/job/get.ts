@@ -6,11 +6,11 @@ import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
 import { privateReader } from "./private-reader.ts";
-import { readFolderState } from "./record/folder-record.ts";
 import { latestRun, runIndex } from "./record/folder-state.ts";
 import { readRecord } from "./record/record.ts";
 import { joinLater } from "./record/source.ts";
 import { collect } from "./results/collect.ts";
+import { ResultsFolder } from "./results/folder.ts";
 import { checkFolder } from "./results/results.ts";
 import { refreshReused } from "./reuse/earlier-jobs.ts";
 import { signerFor } from "./settle/get-signer.ts";
@@ -44,7 +44,7 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   const out = options.out ?? (part && (folder ?? postedFor)) ?? folderOf(job.id);
   await checkFolder(out, true);
   if (options.join !== undefined) {
-    const state = await readFolderState(out, context.signal);
+    const state = await new ResultsFolder(out).read(context.signal);
     const isShared = state !== undefined && runIndex(state, job.id) >= 0;
     await joinLater(isShared ? latestRun(state).id : job.id, options.join, context.signal, state?.tables);
   }

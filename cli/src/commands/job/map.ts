@@ -29,12 +29,12 @@ import { NOT_POSTED, type OwnResult, ownName } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
-import { hasRecord } from "./record/folder-record.ts";
 import { namesOf } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
+import { ResultsFolder } from "./results/folder.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
 import { announcedLayout } from "./results/layout.ts";
@@ -71,7 +71,7 @@ export async function mapCommand(
   const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
   for (const name of options.wait ? [] : WAITING_ONLY) {
-    if (options[name] !== undefined && !(name === "out" && hasRecord(options.out as string)))
+    if (options[name] !== undefined && !(name === "out" && new ResultsFolder(options.out as string).hasRecord()))
       context.out.note(
         `warning: --${keyOf(name).replace("_", "-")} has no effect with --no-wait; give it to \`${COMMAND} job get\``,
       );

@@ -28,7 +28,7 @@ import { readRecord, updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { postingFailed, writeResults } from "./results/collect.ts";
 import { replacedTasks } from "./results/coverage.ts";
-import type { ResultFolder } from "./results/results.ts";
+import type { ResultWriter } from "./results/results.ts";
 import { refreshReused } from "./reuse/earlier-jobs.ts";
 import { programIdentity } from "./reuse/identity.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -64,10 +64,10 @@ export async function retryCommand(
   const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
   const posting = { ...options, like: job.spec };
 
-  const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
-    const indexes = tasks.flatMap((task) => folder.indexOf(task) ?? []);
+  const post = async (tasks: readonly number[], writer: ResultWriter): Promise<Job | undefined> => {
+    const indexes = tasks.flatMap((task) => writer.indexOf(task) ?? []);
     if (indexes.length < tasks.length) throw replacedTasks(out);
-    await folder.requireRemovable(indexes);
+    await writer.requireRemovable(indexes);
     const which = load === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
     const original = async (): Promise<Uint8Array> =>
@@ -89,12 +89,12 @@ export async function retryCommand(
         mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, chosen),
     });
     await updateRecord(job.id, { folder: resolve(out) });
-    for (const index of indexes) await folder.remove(index);
+    for (const index of indexes) await writer.remove(index);
     await forgetCheckpoint(inputs, program.name);
     return again;
   };
   let posted: Promise<Job | undefined> | undefined;
-  const { value, text, failure, folder } = await writeResults(context, conun, job, out, {
+  const { value, text, failure, writer } = await writeResults(context, conun, job, out, {
     ...options,
     ...(context.dryRun && { early: true, settle: false }),
     keepsEdits: true,
@@ -102,8 +102,8 @@ export async function retryCommand(
     repost: repostOptions(context, posting),
     retry: {
       failed: options.failed,
-      post: (tasks, folder) => {
-        posted = post(tasks, folder);
+      post: (tasks, writer) => {
+        posted = post(tasks, writer);
         return posted;
       },
     },
@@ -113,7 +113,7 @@ export async function retryCommand(
     throw error;
   });
   if (posted === undefined) {
-    const failed = `every task has a result; --failed posts the ${count(folder.outcomes.failed, "task")} that failed`;
+    const failed = `every task has a result; --failed posts the ${count(writer.outcomes.failed, "task")} that failed`;
     context.out.note(`nothing is posted: ${failure === undefined ? "all tasks succeeded" : failed}`);
   } else if (context.dryRun) return; // its plan was printed
   context.out.result(value, text);

@@ -18,10 +18,12 @@ import { showMeasuring } from "../job/plan/measuring.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
+import { ResultsFolder } from "../job/results/folder.ts";
+import { requireOwnIndex } from "../job/results/index-file.ts";
+import { checkFolder } from "../job/results/results.ts";
 import { clockText, settledBy } from "../job/settle/leaving.ts";
 import { challengePolicy, runNotes } from "../job/track/run-notes.ts";
 import { AgainQuestions } from "./again.ts";
-import { moveEarlier, requireRoom } from "./earlier.ts";
 import { recordEvidence, reportStep, type StepReport, unconfirmedWarning } from "./evidence.ts";
 import { type LoadedStep, type Pipeline, readPipeline } from "./file.ts";
 import { StepNotes } from "./notes.ts";
@@ -50,7 +52,10 @@ export async function runCommand(
     const budget = named ?? DEFAULT_BUDGET;
     for (const note of inputs.notes) out.note(note);
     const target = given.out ?? pipeline.out;
-    for (const { folder } of endsOf(steps, target)) if (folder !== undefined) await requireRoom(folder);
+    for (const folder of endsOf(steps, target).flatMap((end) => end.folder ?? [])) {
+      await checkFolder(folder, true);
+      await requireOwnIndex(folder);
+    }
     await using conun = await connect(context, { signer: "required" });
     const words = wordsFor(context);
     if (named === undefined) {
@@ -271,7 +276,7 @@ async function writeEnds(
     // With names, a task that failed leaves no file behind that would be in the way of the next run.
     const tasks = Number(job.spec.taskCount);
     await updateRecord(job.id, { names: Array.from({ length: tasks }, (_, task) => `${task}.out`) });
-    const aside = named === undefined ? undefined : await moveEarlier(named, job.id);
+    const aside = named === undefined ? undefined : await new ResultsFolder(named).moveEarlier(job.id);
     if (aside !== undefined) context.out.note(`the results of an earlier run are now in ${aside}`);
     const folder = named ?? folderOf(job.id);
     collected.push({

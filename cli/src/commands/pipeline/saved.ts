@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Job, PipelineOptions } from "@conun/sdk";
 import Papa from "papaparse";
-import { INDEX } from "../job/results/results.ts";
+import { INDEX } from "../job/results/names.ts";
 
 type Saved = NonNullable<PipelineOptions["saved"]>;
 

@@ -6,12 +6,10 @@ import { join, resolve } from "node:path";
 import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node";
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
-import { RECORD_FOLDER } from "../record/folder-record.ts";
 import { isFailedFolder } from "../results/failed-output.ts";
 import { hasOwnIndex } from "../results/index-file.ts";
-import { isMark } from "../results/not-final.ts";
+import { INDEX, isMark, LOGS, NUMBERED_RESULT, RECORD_FOLDER } from "../results/names.ts";
 import { RENAMED_LOG } from "../results/renamed-files.ts";
-import { INDEX, LOGS } from "../results/results.ts";
 import { placeOf, unreadable } from "./place.ts";
 import { listed } from "./reading.ts";
 
@@ -21,7 +19,6 @@ const LOCK = /^(~\$|\.~lock\.)/;
 const OF_DRIVE = /^(\$RECYCLE\.BIN|System Volume Information|\.fseventsd|\.TemporaryItems)$/i;
 /** The default names of result folders. */
 const DEFAULT_OUT = /^conun-(here-)?[0-9a-f]{8}$/;
-const NUMBERED_RESULT = /^\d+\.out$/;
 
 /** What a results folder has beside its results. */
 const isSideFile = (name: string): boolean => name === LOGS || name === RENAMED_LOG || isFailedFolder(name);

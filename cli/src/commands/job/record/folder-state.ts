@@ -1,6 +1,8 @@
 /** The format of a results folder's record: docs/design/formats.md, "Record of a results folder". */
 import { sep } from "node:path";
 import { z } from "zod";
+import { cliError } from "../../../errors.ts";
+import { RECORD_FOLDER } from "../results/names.ts";
 
 export const FOLDER_VERSION = 1;
 /** The record is held in memory, so larger jobs have none. */
@@ -64,7 +66,7 @@ const roots = z.array(z.tuple([z.string(), decimal, z.string()]));
 const ending = z.object({ trust: z.string().optional(), roots: roots.optional() });
 const run = z.object({ id: z.string().regex(/^[\w-]+$/), command: commandIdentity.optional(), ...ending.shape });
 
-export const folderState = z.object({
+const folderState = z.object({
   /** The last one has determined `entries`. */
   runs: z.array(run).min(1),
   /** One for each input, in order. */
@@ -75,7 +77,7 @@ export const folderState = z.object({
   tables: z.array(z.string()),
 });
 
-export const folderChange = z.discriminatedUnion("type", [
+const folderChange = z.discriminatedUnion("type", [
   z.object({ type: z.literal("result"), index, result: result.optional() }),
   z.object({ type: z.literal("table"), digest: z.string() }),
   /** A command has followed a job to its end. `costs` has each task that it received, with its cost if known. */
@@ -99,6 +101,30 @@ export type Roots = z.infer<typeof roots>;
 export type Run = z.infer<typeof run>;
 export type FolderState = z.infer<typeof folderState>;
 export type FolderChange = z.infer<typeof folderChange>;
+
+/** @throws CliError JOB_RECORD_UNREADABLE. */
+export function parseRecord(path: string, text: string): FolderState {
+  const [head, ...changes] = text.split("\n").map(parseLine);
+  if ((head?.version ?? 0) > FOLDER_VERSION)
+    throw cliError("JOB_RECORD_UNREADABLE", `${path} was written by a newer version of CONUN.`);
+  try {
+    const state = folderState.parse(head);
+    for (const change of changes) if (change !== undefined) applyChange(state, folderChange.parse(change));
+    return state;
+  } catch (cause) {
+    const hint = "Choose another folder with --out. The results in this one cannot be reused.";
+    throw cliError("JOB_RECORD_UNREADABLE", `${path} is damaged.`, { cause, hint });
+  }
+}
+
+/** Undefined for a line that was cut off. */
+function parseLine(line: string): { readonly version?: number } | undefined {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}
 
 export function applyChange(state: FolderState, change: FolderChange): void {
   switch (change.type) {
@@ -136,6 +162,13 @@ export const runIndex = ({ runs }: FolderState, id: string): number => runs.find
 
 /** Stays the same when an entry gets another name. */
 export const entryId = ({ run, task }: Entry): string => `${run}-${task}`;
+
+const OUTDATED = `${RECORD_FOLDER}/outdated.`;
+
+/** An outdated result stays hidden until a new one succeeds, so that a mistyped command loses nothing. */
+export const setAside = (entry: Entry): Entry => ({ ...entry, name: OUTDATED + entryId(entry) });
+
+export const isSetAside = ({ name }: Entry): boolean => name.startsWith(OUTDATED);
 
 export const hasSucceeded = ({ result }: Entry): boolean => result?.kind === "halted" && result.code === 0;
 

@@ -31,15 +31,15 @@ import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
 import { coverageOf, missingOthers } from "./coverage.ts";
+import { ResultsFolder } from "./folder.ts";
 import { disputedFailure, guaranteeText } from "./guarantee.ts";
-import { costIn, requireOwnIndex, writeIndex } from "./index-file.ts";
+import { costIn, indexText, requireOwnIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
-import { openRecorder } from "./open-recorder.ts";
 import { NAMED_TASKS } from "./origins.ts";
 import type { RecorderOptions } from "./recorder.ts";
-import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { type SampleList, sampleText, writeSamples } from "./samples.ts";
+import { failureRow, type ResultWriter, tasksFailed } from "./results.ts";
+import { type SampleList, sampleText } from "./samples.ts";
 import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
@@ -48,7 +48,7 @@ export interface Collected {
   readonly text: string;
   /** The rows of that text. */
   readonly rows: readonly Row[];
-  readonly folder: ResultFolder;
+  readonly writer: ResultWriter;
   /** Unix seconds at which the last challenge window ends; undefined if the results are final. */
   readonly windowEnd: number | undefined;
   /** Undefined if all tasks have a result, and none failed. */
@@ -62,9 +62,9 @@ export interface Receiving extends RunSettings, Pick<RecorderOptions, "keepsEdit
   readonly since?: number;
   /** Of a run that has already checked and settled the job. Its results are then only downloaded. */
   readonly summary?: RunSummary | undefined;
-  /** As the runner's policy; `post` also gets the folder that holds the earlier results. */
+  /** As the runner's policy; `post` also gets the writer of the earlier results. */
   readonly retry?: Omit<RetryPolicy, "post"> & {
-    readonly post: (tasks: readonly number[], folder: ResultFolder) => Promise<Job | undefined>;
+    readonly post: (tasks: readonly number[], writer: ResultWriter) => Promise<Job | undefined>;
   };
 }
 
@@ -106,22 +106,24 @@ export async function writeResults(
   const poolNames = await readNames(job.client, undefined);
   const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;
   const { signal } = context;
-  await using recorder = await openRecorder(out, job.id, posted, { keepsEdits, earlier, signal }).catch(
-    (error: unknown) => Promise.reject(left(error, job, ours)),
-  );
+  const folder = new ResultsFolder(out);
+  await using recorder = await folder
+    .openRecorder(job.id, posted, { keepsEdits, earlier, signal })
+    .catch((error: unknown) => Promise.reject(left(error, job, ours)));
   const { latest, own, elsewhere, warning } = coverageOf(out, job.id, posted, recorder);
   if (warning !== undefined && !isEarlier) context.out.note(`warning: ${warning}`);
   const { samples } = await readRecord(latest);
   let sampleList: SampleList = {};
   const told = new Set<string | undefined>();
-  const writeLists = async ({ out: screen, verbose }: Context, folder: ResultFolder): Promise<void> => {
+  const writeLists = async ({ out: screen, verbose }: Context, writer: ResultWriter): Promise<void> => {
     if (isEarlier) return;
-    const { names, tasks } = folder;
-    const notes = [names && (await writeIndex(out, names, folder, await source.state({ signal }), trust))];
+    const { names, tasks } = writer;
+    const index = names && indexText(names, writer, await source.state({ signal }), trust);
+    const notes = [index && (await folder.writeIndex(index, recorder))];
     const mayJoin = verbose && names === undefined && tasks > 1;
     if (elsewhere === 0)
-      notes.push((await writeTable(latest, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
-    sampleList = await writeSamples(out, samples, folder);
+      notes.push((await writeTable(latest, writer)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
+    sampleList = await folder.writeSamples(samples, writer);
     for (const note of notes) {
       if (note !== undefined && !told.has(note)) screen.note(note);
       told.add(note);
@@ -129,29 +131,29 @@ export async function writeResults(
   };
   /** The job as the runner follows it: its state is already read. */
   let source = job;
-  const { folder, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
+  const { writer, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
     if (postedNames !== undefined) await requireOwnIndex(out);
-    const folder = await ResultFolder.open(out, posted, postedNames, recorder);
-    folder.downloads = { signal, onProgress: screen.transferring };
+    const writer = await folder.openWriter(posted, postedNames, recorder);
+    writer.downloads = { signal, onProgress: screen.transferring };
     // Unchecked results never replace a file.
-    const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
+    const files = revealed ? undefined : new NotFinalFolder(job, folder, writer, screen, isTrusted);
     const sink: ResultSink = {
       out,
       streams: true,
       // Programs that read JSON show warnings from the notes.
       showsLogged: context.out.format !== "json" && !isEarlier,
-      indexOf: (task) => folder.indexOf(task),
+      indexOf: (task) => writer.indexOf(task),
       earlierRoot: recorder?.rootOf.bind(recorder),
       write: async (delivered, from) => {
         if (from.id === job.id) source = from;
-        const index = folder.indexOf(delivered.index);
+        const index = writer.indexOf(delivered.index);
         if (index === undefined) return;
         const result = { ...delivered, index };
         await recorder?.noteSource(result, from.id);
-        return files === undefined ? folder.write(result) : files.write(result, from);
+        return files === undefined ? writer.write(result) : files.write(result, from);
       },
-      complete: async () => (files?.isMarked === true ? writeLists(screen.context, folder) : undefined),
-      retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, folder)) },
+      complete: async () => (files?.isMarked === true ? writeLists(screen.context, writer) : undefined),
+      retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, writer)) },
     };
     if (options.summary !== undefined) {
       for await (const result of job.results({ check: false, stream: true, signal })) await sink.write(result, job);
@@ -165,19 +167,19 @@ export async function writeResults(
       const status = isFinal ? "final" : "checked";
       await recorder.end(isDisputed ? undefined : status, trust, (task, steps) => costIn(state, task, steps));
     }
-    return { folder, summary, screen };
+    return { writer, summary, screen };
   });
   const windowEnd = Math.max(summary.windowEnd ?? 0, earlier?.windowEnd ?? 0) || undefined;
-  const { names, tasks } = folder;
-  const reused = folder.reused.size;
+  const { names, tasks } = writer;
+  const reused = writer.reused.size;
   const run = revealed ? undefined : summary;
   await updateRecord(job.id, { folder: resolve(out) });
-  await writeLists(context, folder);
+  await writeLists(context, writer);
   if (!revealed) await forgetJob(job.id);
-  if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
-  if (folder.renamed.warning !== undefined) context.out.note(folder.renamed.warning);
-  const { count: written, failed: failures } = folder.outcomes;
-  const listed = folder.failures();
+  if (writer.unreadable !== undefined) context.out.note(`warning: ${writer.unreadable}`);
+  if (writer.renamed.warning !== undefined) context.out.note(writer.renamed.warning);
+  const { count: written, failed: failures } = writer.outcomes;
+  const listed = writer.failures();
   const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
   const origins = await recallOrigins(latest, unnamed, context.signal);
   const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) ?? sampleText(samples, one.index) }));
@@ -236,13 +238,13 @@ export async function writeResults(
     ...(words.isLab ? labRows() : marketRows()),
   ];
   const [first] = failed;
-  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, folder.hasLogs, words);
+  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, writer.hasLogs, words);
   const unsolved = computed < own ? await summary.lastJob.unsolved(own - computed, { signal }) : undefined;
   const failure = unsolved ?? (missing > 0 ? missingOthers(out, missing) : (disputed ?? notOk));
   const headline =
     speed && speedText(computed, speed, words.worker) + disputesText(speed, secondsUntil(screen.disputedUntil));
   const text = headline === undefined || computed === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
-  return { value, text, rows, folder, windowEnd, failure };
+  return { value, text, rows, writer, windowEnd, failure };
 }
 
 /**

@@ -4,9 +4,8 @@ import { batchOf, formatCon, type JobState, taskCost } from "@conun/sdk";
 import { spreadsheetText } from "@conun/sdk/internal";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
-import { replaceFile } from "../../../files.ts";
-import { INDEX, outcome, type ResultFolder } from "./results.ts";
-import { replaceTable } from "./table-file.ts";
+import { INDEX } from "./names.ts";
+import { outcome, type ResultWriter } from "./results.ts";
 
 const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
 /** Spreadsheets know the encoding by this mark. */
@@ -43,19 +42,17 @@ export const costIn = ({ spec, batches }: JobState, task: number, steps: bigint)
   taskCost(spec, batches.get(batchOf(spec, task)), steps);
 
 /**
- * Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known.
+ * Lists which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known.
  *
  * @param state Undefined if no job was posted.
  * @param ownTrust The guarantee of a job that rests on trust in a pool.
- * @returns A warning if the user has edited the index, which then stays.
  */
-export async function writeIndex(
-  folder: string,
+export function* indexText(
   names: readonly string[],
-  results: ResultFolder,
-  state: JobState | undefined,
+  results: ResultWriter,
+  state?: JobState,
   ownTrust?: string,
-): Promise<string | undefined> {
+): Generator<string> {
   const { recorder, reused } = results;
   const trust = ownTrust ?? reused.values().find((one) => one.trust !== undefined)?.trust;
   const costOf = (index: number, steps: bigint): bigint | undefined => {
@@ -74,14 +71,9 @@ export async function writeIndex(
     const guarantee = trust === undefined ? [] : [own];
     return [...rowOf(name, task), ...guarantee].map(textOf);
   };
-  const blocks = function* (): Generator<string> {
-    yield trust === undefined ? HEAD : POOL_HEAD;
-    for (let from = 0; from < names.length; from += ROWS_AT_ONCE) {
-      const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => cellsOf(name, from + i));
-      yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
-    }
-  };
-  if (recorder?.tables !== undefined) return replaceTable(join(folder, INDEX), blocks(), recorder.tables);
-  await replaceFile(join(folder, INDEX), blocks());
-  return undefined;
+  yield trust === undefined ? HEAD : POOL_HEAD;
+  for (let from = 0; from < names.length; from += ROWS_AT_ONCE) {
+    const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => cellsOf(name, from + i));
+    yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
+  }
 }

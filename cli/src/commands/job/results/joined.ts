@@ -11,7 +11,7 @@ import { makeFolder, writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { ResultColumns } from "./result-columns.ts";
-import { checkFolder, outcome, type ResultFolder } from "./results.ts";
+import { checkFolder, outcome, type ResultWriter } from "./results.ts";
 import { replaceTable } from "./table-file.ts";
 import { printedIn } from "./task-files.ts";
 import { hasAllowedName } from "./writable-names.ts";
@@ -59,7 +59,7 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
  *
  * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
  */
-export async function writeTable(jobId: string, results: ResultFolder): Promise<string | undefined> {
+export async function writeTable(jobId: string, results: ResultWriter): Promise<string | undefined> {
   const { table: wanted } = await readRecord(jobId);
   if (wanted === undefined) return undefined;
   const { path } = wanted;
@@ -77,7 +77,7 @@ export async function writeTable(jobId: string, results: ResultFolder): Promise<
 
 async function* linesOf(
   { columns, separator, rows: file }: TableRecord,
-  results: Pick<ResultFolder, "written">,
+  results: Pick<ResultWriter, "written">,
 ): AsyncGenerator<string> {
   const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
     let task = 0;

@@ -1,10 +1,8 @@
-import { rm, stat } from "node:fs/promises";
-import { join } from "node:path";
 import type { Job, TaskResult } from "@conun/sdk";
-import { replaceFile } from "../../../files.ts";
 import { COMMAND } from "../../../name.ts";
 import { argumentText } from "../../../output/words.ts";
-import type { ResultFolder } from "./results.ts";
+import type { ResultsFolder } from "./folder.ts";
+import type { ResultWriter } from "./results.ts";
 
 type MarkedJob = Pick<Job, "id" | "state">;
 type Notes = Record<"note" | "detail", (line: string) => void>;
@@ -21,67 +19,45 @@ const UNTIL_CHECKED = [
 /** Writes results that may still change: a file beside them says so for as long, and those that change are replaced. */
 export class NotFinalFolder {
   readonly #job: MarkedJob;
-  readonly #out: string;
-  readonly #folder: ResultFolder;
+  readonly #folder: ResultsFolder;
+  readonly #writer: ResultWriter;
   readonly #notes: Notes;
   /** Whether an earlier command has left such results here. */
   readonly #wasMarked: boolean;
   readonly #told = new Set<bigint>();
   /** Whether the job rests on trust in a pool: its results change until their spot checks end, whatever the chain says. */
   readonly #isTrusted: boolean;
-  #isMarked: boolean;
+  isMarked: boolean;
   /** Batches that have had several results, when this command began, by job. */
   readonly #changed = new Map<string, ReadonlySet<bigint>>();
 
-  private constructor(
-    job: MarkedJob,
-    out: string,
-    folder: ResultFolder,
-    notes: Notes,
-    wasMarked: boolean,
-    isTrusted: boolean,
-  ) {
+  constructor(job: MarkedJob, folder: ResultsFolder, writer: ResultWriter, notes: Notes, isTrusted = false) {
     this.#isTrusted = isTrusted;
     this.#notes = notes;
     this.#job = job;
-    this.#out = out;
     this.#folder = folder;
-    this.#wasMarked = wasMarked;
-    this.#isMarked = wasMarked;
-  }
-
-  static async open(
-    job: MarkedJob,
-    out: string,
-    folder: ResultFolder,
-    notes: Notes,
-    isTrusted = false,
-  ): Promise<NotFinalFolder> {
-    const mark = await stat(markOf(out, job.id)).catch(() => undefined);
-    return new NotFinalFolder(job, out, folder, notes, mark !== undefined, isTrusted);
-  }
-
-  get isMarked(): boolean {
-    return this.#isMarked;
+    this.#writer = writer;
+    this.#wasMarked = folder.isMarked(job.id);
+    this.isMarked = this.#wasMarked;
   }
 
   /** @throws CliError OUTPUT_EXISTS if a file is in the way that is no earlier result of the task. */
   async write(result: TaskResult, source: MarkedJob = this.#job): Promise<void> {
-    if ((!result.final || this.#isTrusted) && !this.#isMarked) await this.#mark();
+    if ((!result.final || this.#isTrusted) && !this.isMarked) await this.#mark();
     const { index, batch } = result;
-    const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result, source));
+    const isLeftOver = this.#writer.written(index) === undefined && (await this.#wasAnother(result, source));
     const mayWarn = isLeftOver && !this.#told.has(batch) && result.check !== "corrected";
     // The earlier command may have corrected the files already.
-    const before = mayWarn ? await this.#folder.digest(index) : undefined;
-    await this.#folder.write(result, isLeftOver || this.#folder.written(index) !== undefined);
-    if (before === undefined || before === (await this.#folder.digest(index))) return;
+    const before = mayWarn ? await this.#writer.digest(index) : undefined;
+    await this.#writer.write(result, isLeftOver || this.#writer.written(index) !== undefined);
+    if (before === undefined || before === (await this.#writer.digest(index))) return;
     this.#told.add(batch);
     this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);
   }
 
   /** Nothing changes any more. */
   async end(): Promise<void> {
-    if (this.#isMarked) await unmark(this.#out, this.#job.id);
+    if (this.isMarked) await this.#folder.unmark(this.#job.id);
   }
 
   async #wasAnother(result: TaskResult, source: MarkedJob): Promise<boolean> {
@@ -89,7 +65,7 @@ export class NotFinalFolder {
     if (!this.#wasMarked) return false;
     if (segments !== undefined || this.#isTrusted) return true; // any of them may have been refuted
     if (check === "corrected" || repost !== undefined) return check === "corrected";
-    if (check === "recomputed" && (this.#folder.recorder?.resultAt(index)?.root ?? root) !== root) return true;
+    if (check === "recomputed" && (this.#writer.recorder?.resultAt(index)?.root ?? root) !== root) return true;
     if (!this.#changed.has(source.id)) {
       const changed = [...(await source.state()).batches.values()].filter(({ assignments }) => {
         return new Set(assignments.flatMap(({ resultRoot }) => resultRoot ?? [])).size > 1;
@@ -101,22 +77,13 @@ export class NotFinalFolder {
 
   async #mark(): Promise<void> {
     const { id } = this.#job;
+    const out = this.#folder.path;
     const lines = [
       ...(this.#isTrusted ? UNTIL_CHECKED : UNTIL_WINDOWS_END),
-      `${COMMAND} job get ${id} --final --out ${argumentText(this.#out)}`,
+      `${COMMAND} job get ${id} --final --out ${argumentText(out)}`,
     ];
-    await replaceFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
-    this.#isMarked = true;
-    this.#notes.detail(
-      `Results are written to ${this.#out} as they arrive; they are not final while ${markOf(this.#out, id)} exists.`,
-    );
+    const mark = await this.#folder.mark(id, `${lines.join("\n")}\n`);
+    this.isMarked = true;
+    this.#notes.detail(`Results are written to ${out} as they arrive; they are not final while ${mark} exists.`);
   }
 }
-
-/** Removes the note that a job's results are not final. */
-export const unmark = (out: string, jobId: string): Promise<void> => rm(markOf(out, jobId), { force: true });
-
-/** Whether a file name is that of the note. */
-export const isMark = (name: string): boolean => /^NOT-FINAL-[0-9a-f]{8}\.txt$/.test(name);
-
-const markOf = (out: string, jobId: string): string => join(out, `NOT-FINAL-${jobId.slice(2, 10)}.txt`);

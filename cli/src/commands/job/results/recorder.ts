@@ -5,7 +5,6 @@ import type { TaskResult } from "@conun/sdk";
 import { rawPath, type StoredFile, UNDELIVERED } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
-import { appendChange, isSetAside } from "../record/folder-record.ts";
 import {
   applyChange,
   type Entry,
@@ -13,6 +12,7 @@ import {
   type FolderChange,
   type FolderState,
   isConfirmed,
+  isSetAside,
   type RecordedResult,
   type Refreshed,
   type ResultFiles,
@@ -29,8 +29,8 @@ import type { TableVersions } from "./table-file.ts";
 const UNKNOWN = "";
 
 export interface RecorderOptions {
-  /** From `beginWriting`. Without it, nothing is saved. */
-  readonly writing?: AsyncDisposable | undefined;
+  /** From `ResultsFolder`, which counts this command as a writer until it is disposed of. Without it, nothing is saved. */
+  readonly saving?: AsyncDisposable & { append(change: FolderChange): Promise<void> };
   /** Whether an edited copy of the right result is accepted. */
   readonly keepsEdits?: boolean | undefined;
   /** Whether nothing is fetched, so that the results of the job itself count as reused. */
@@ -74,7 +74,7 @@ export class Recorder implements AsyncDisposable {
     const add = async (digest: string): Promise<void> => {
       if (!tables.includes(digest)) await this.#change({ type: "table", digest });
     };
-    return this.#options.writing && { digests: tables, add };
+    return this.#options.saving && { digests: tables, add };
   }
 
   /** The results that the folder has from other jobs. */
@@ -176,7 +176,7 @@ export class Recorder implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#options.writing?.[Symbol.asyncDispose]();
+    await this.#options.saving?.[Symbol.asyncDispose]();
   }
 
   async #removeOutdated(): Promise<void> {
@@ -236,7 +236,7 @@ export class Recorder implements AsyncDisposable {
   }
 
   async #change(change: FolderChange): Promise<void> {
-    if (this.#options.writing !== undefined) await appendChange(this.#out, change);
+    await this.#options.saving?.append(change);
     applyChange(this.state, change);
   }
 }

@@ -14,6 +14,7 @@ import type { Row } from "../../../output/output.ts";
 import type { FailedOutput } from "../record/folder-state.ts";
 import { removeFailedOutput, saveFailedOutput } from "./failed-output.ts";
 import { type Layout, layoutOf } from "./layout.ts";
+import { INDEX, logPath, NUMBERED_RESULT, outputName, resultName } from "./names.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { refuseEdited, removeLog } from "./own-files.ts";
 import type { Recorder } from "./recorder.ts";
@@ -59,25 +60,6 @@ const OUT_OF_STEPS =
 const CONTAINER_FAILED =
   "`conun job logs JOB TASK` shows a task's log. `conun job retry JOB --failed` reposts the failed tasks, with other limits if you give some. If you fix the script, command or environment, repeat `job map` with the same --out.";
 
-/** Folder with the standard error of failed container tasks. It is hidden, so that it never becomes an input. */
-export const LOGS = ".stderr";
-
-/** Name of the table that stands beside outputs named after their inputs. */
-export const INDEX = "index.csv";
-
-/** Where the output for an input goes: to the same name, but for that of the table. */
-function outputName(input: string): string {
-  return input.toLowerCase() === INDEX ? `${input}.out` : input;
-}
-
-/** The name of a task's file or folder. @param input Its input file, if results are named after those. */
-export function resultName(index: number, tasks: number, input: string | undefined): string {
-  const digits = String(Math.max(0, tasks - 1)).length;
-  return input === undefined ? `${String(index).padStart(digits, "0")}.out` : outputName(input);
-}
-
-export const logPath = (folder: string, index: number): string => join(folder, LOGS, `${index}.txt`);
-
 /** What the index says of a result from an earlier job. */
 interface Reused {
   readonly cost: bigint | undefined;
@@ -89,10 +71,10 @@ interface Reused {
  * have names, one of the same name for each task that ended well. A task that left files has a folder there instead. A file
  * that holds the same bytes already is left alone, so that an interrupted download can be repeated.
  */
-export class ResultFolder {
+export class ResultWriter {
   readonly #folder: string;
   readonly tasks: number;
-  readonly #names: readonly string[] | undefined;
+  readonly names: readonly string[] | undefined;
   readonly recorder: Recorder | undefined;
   /** The results that earlier jobs have left, by index. */
   readonly reused = new Map<number, Reused>();
@@ -110,12 +92,13 @@ export class ResultFolder {
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
 
-  private constructor(folder: string, tasks: number, names: readonly string[] | undefined, recorder?: Recorder) {
+  /** Commands get one from `ResultsFolder`. */
+  constructor(folder: string, tasks: number, names: readonly string[] | undefined, recorder?: Recorder) {
     const entries = recorder?.state.entries;
     const inputs = entries?.flatMap(({ input }) => input ?? []) ?? names;
     this.#folder = folder;
     this.renamed = new RenamedFiles(folder);
-    this.#names = inputs?.length ? inputs : undefined;
+    this.names = inputs?.length ? inputs : undefined;
     this.tasks = entries?.length ?? tasks;
     this.recorder = recorder;
     this.outcomes = new Outcomes(this.tasks);
@@ -124,30 +107,6 @@ export class ResultFolder {
       this.reused.set(index, { cost: cost === undefined ? undefined : BigInt(cost), trust });
       if (unverified) this.#remarks.set(index, { unverified });
     }
-  }
-
-  /**
-   * @param names Files that were the inputs, in the order of the tasks.
-   * @param recorder With it, the folder has the tasks and names of its record.
-   * @throws CliError USAGE if it cannot be made.
-   */
-  static async open(
-    folder: string,
-    tasks: number,
-    names?: readonly string[],
-    recorder?: Recorder,
-  ): Promise<ResultFolder> {
-    try {
-      await makeFolder(folder);
-      await access(folder, constants.W_OK);
-    } catch (cause) {
-      throw notWritable(folder, cause);
-    }
-    return new ResultFolder(folder, tasks, names, recorder);
-  }
-
-  get names(): readonly string[] | undefined {
-    return this.#names;
   }
 
   /** The index of a job's task among all inputs; undefined if a later command has replaced the task. */
@@ -242,7 +201,7 @@ export class ResultFolder {
 
   async #replaceFailedOutput(result: Computed, earlier: FailedOutput | undefined): Promise<void> {
     const { index, output, trap } = result;
-    const input = this.#names?.[index];
+    const input = this.names?.[index];
     if (input === undefined || trap === UNDELIVERED) return;
     let saved: FailedOutput | undefined;
     if (outcome(result) === "ok" || output.length === 0) await removeFailedOutput(this.#folder, earlier);
@@ -264,14 +223,14 @@ export class ResultFolder {
     result: Pick<Outcome, "index" | "kind" | "code" | "bytes">,
   ): Pick<WrittenResult, "input" | "output" | "path"> {
     const { index } = result;
-    const input = this.#names?.[index];
+    const input = this.names?.[index];
     const hasFile = outcome(result) === "ok" || (input === undefined && result.bytes > 0);
     const output = hasFile ? resultName(index, this.tasks, input) : undefined;
     return { input, output, path: output && join(this.#folder, output) };
   }
 
   async #writeFile(path: string, { index, output, stored }: Computed): Promise<void> {
-    if (this.#names !== undefined) await writing(path, makeFolder(dirname(path)));
+    if (this.names !== undefined) await writing(path, makeFolder(dirname(path)));
     if (stored !== undefined) {
       const layout = await layoutOf(path, stored);
       await writeStored(path, layout, stored, this.downloads);
@@ -312,7 +271,7 @@ export async function checkFolder(folder: string, repeated: boolean, names?: rea
   if (repeated) return;
   const outputs = new Set(names?.map(outputName).concat(INDEX));
   const found = await readdir(folder, { recursive: names !== undefined });
-  const there = found.find((name) => (names === undefined ? /^\d+\.out$/.test(name) : outputs.has(toSlashes(name))));
+  const there = found.find((name) => (names === undefined ? NUMBERED_RESULT.test(name) : outputs.has(toSlashes(name))));
   if (there === undefined) return;
   throw cliError("OUTPUT_EXISTS", `${join(folder, there)} exists: ${folder} holds the results of an earlier job.`);
 }
@@ -349,7 +308,7 @@ async function nearestFolder(path: string): Promise<string> {
   }
 }
 
-function notWritable(folder: string, cause: unknown): Error {
+export function notWritable(folder: string, cause: unknown): Error {
   if (describeError(cause).code === "DISK_FULL") return writeFailure(folder, cause);
   const hint = "Choose another folder with --out.";
   return cliError("USAGE", `Results cannot be written to ${folder}.`, { hint, cause });

@@ -1,25 +1,14 @@
 /** Lists which numbered result belongs to which sample of a table. */
-import { rm } from "node:fs/promises";
-import { join } from "node:path";
 import { spreadsheetText } from "@conun/sdk/internal";
 import Papa from "papaparse";
-import { replaceFile, writing } from "../../../files.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { excerpt } from "../inputs/reading.ts";
-import { RECORD_FOLDER } from "../record/folder-record.ts";
 import { MAX_RECORDED_TASKS } from "../record/folder-state.ts";
-import { outcome, type ResultFolder } from "./results.ts";
+import { outcome, type ResultWriter } from "./results.ts";
 
 /** Headers of the column that names the samples, without case and punctuation; the first that a table has counts. */
 const NAME_HEADERS = ["sample", "samplename", "sampleid", "name", "id"];
 const NUMBER = /^[-+]?[\d.,]+(e[-+]?\d+)?%?$/i;
-
-/** Scripts take every other file of a results folder for a result, and so does a later `job map`. */
-export const samplesPath = (out: string): string => join(out, RECORD_FOLDER, "samples.csv");
-
-/** For a folder whose numbered results are about to mean other inputs. */
-export const removeSamples = (out: string): Promise<void> =>
-  writing(samplesPath(out), rm(samplesPath(out), { force: true }));
 
 /** The name of each task's sample; undefined if the inputs are no table, or no column names its rows. */
 export async function sampleNames({ origin, rows, count }: MapInputs): Promise<readonly string[] | undefined> {
@@ -47,22 +36,15 @@ export interface SampleList {
   readonly text?: string;
 }
 
-/** Writes the list, unless there are no samples, or the folder's record is of other jobs. */
-export async function writeSamples(
-  out: string,
-  samples: readonly string[] | undefined,
-  results: ResultFolder,
-): Promise<SampleList> {
-  if (samples?.length !== results.tasks || results.recorder?.tables === undefined) return {};
+/** The text of the list, and the start of a sentence that names one result. */
+export function sampleTable(samples: readonly string[], results: ResultWriter): Record<"table" | "example", string> {
   const rows = samples.map((sample, index) => {
     const result = results.written(index);
     const status = result === undefined ? "no result" : `${result.unverified ? "unverified: " : ""}${outcome(result)}`;
     return [spreadsheetText(sample), result?.output ?? "", status];
   });
   const table = Papa.unparse([["sample", "output", "status"], ...rows], { newline: "\n" });
-  const path = samplesPath(out);
-  await replaceFile(path, [`\uFEFF${table}\n`]); // spreadsheets know the encoding by this mark
   const first = rows.findIndex(([sample, , status]) => sample !== "" && status === "ok");
   const example = first < 0 ? "" : `${sampleText(samples, first)} is ${rows[first]?.[1]}; `;
-  return { path, text: `${example}all samples are listed in ${path}` };
+  return { table: `\uFEFF${table}\n`, example }; // spreadsheets know the encoding by this mark
 }

@@ -11,11 +11,11 @@ import { Assignment } from "../reuse/assignment.ts";
 import type { RerunOptions, RerunPlan } from "../reuse/rerun.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { missingOthers } from "./coverage.ts";
-import { writeIndex } from "./index-file.ts";
+import { ResultsFolder } from "./folder.ts";
+import { indexText } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
-import { openRecorder } from "./open-recorder.ts";
-import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { sampleText, writeSamples } from "./samples.ts";
+import { failureRow, tasksFailed } from "./results.ts";
+import { sampleText } from "./samples.ts";
 
 export interface Unposted {
   readonly plan: RerunPlan | undefined;
@@ -25,7 +25,7 @@ export interface Unposted {
   readonly remember: (id: string) => Promise<void>;
 }
 
-/** @throws CliError TASKS_FAILED, and as {@link ResultFolder}. */
+/** @throws CliError TASKS_FAILED, and as {@link ResultsFolder}. */
 export async function writeUnposted(
   context: Context,
   client: Client,
@@ -45,25 +45,23 @@ export async function writeUnposted(
   await using assignment = new Assignment(plan, signal);
   await assignment.assign(id);
   await remember(id);
-  await using recorder = await openRecorder(out, id, results.length, {
-    earlier,
-    reusesAll: results.length === 0,
-    signal,
-  });
-  const folder = await ResultFolder.open(out, tasks, inputs.files, recorder);
-  for (const result of results) await folder.write({ ...result, index: folder.indexOf(result.index) as number });
+  const folder = new ResultsFolder(out);
+  const reusesAll = results.length === 0;
+  await using recorder = await folder.openRecorder(id, results.length, { earlier, reusesAll, signal });
+  const writer = await folder.openWriter(tasks, inputs.files, recorder);
+  for (const result of results) await writer.write({ ...result, index: writer.indexOf(result.index) as number });
   if (results.length > 0) await recorder?.end("final");
   // The index lists costs, so only a folder with earlier results has one.
-  const indexNote = state && inputs.files && (await writeIndex(out, inputs.files, folder, undefined));
-  const tableNote = options.join && (await writeTable(id, folder));
+  const indexNote = state && inputs.files && (await folder.writeIndex(indexText(inputs.files, writer), recorder));
+  const tableNote = options.join && (await writeTable(id, writer));
   const { samples } = await readRecord(id);
-  const { path: samplesFile, text: bySample } = await writeSamples(out, samples, folder);
+  const { path: samplesFile, text: bySample } = await folder.writeSamples(samples, writer);
   for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
 
-  const failed = folder.failures().map((one) => ({ ...one, origin: sampleText(samples, one.index) }));
-  const written = folder.outcomes.count;
+  const failed = writer.failures().map((one) => ({ ...one, origin: sampleText(samples, one.index) }));
+  const written = writer.outcomes.count;
   const missing = tasks - written;
-  const reused = folder.reused.size;
+  const reused = writer.reused.size;
   const windowEnd = earlier?.windowEnd;
   const jobId = state?.runs.findLast(
     (run, index) => run.id.startsWith("0x") && plan?.tasks.some((task) => task.reused?.run === index),
@@ -80,7 +78,7 @@ export async function writeUnposted(
     ]),
   );
   if (missing > 0) throw missingOthers(out, missing);
-  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {}, folder.hasLogs, words);
+  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {}, writer.hasLogs, words);
 }
 
 /** The folder's latest run, if it was for the same tasks and all their results are in place. */

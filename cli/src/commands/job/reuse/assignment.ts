@@ -1,9 +1,6 @@
 import { resolve } from "node:path";
-import { cliError } from "../../../errors.ts";
-import { beginWriting, requireNoWriter, withFolderState } from "../record/folder-record.ts";
-import { latestRun } from "../record/folder-state.ts";
 import { type JobRecord, updateRecord } from "../record/record.ts";
-import { rearrange } from "./rearrange.ts";
+import { ResultsFolder } from "../results/folder.ts";
 import type { RerunPlan } from "./rerun.ts";
 import { postedOf } from "./select.ts";
 
@@ -26,20 +23,7 @@ export class Assignment implements AsyncDisposable {
     const { out, command } = plan;
     await updateRecord(id, ({ postedFor = out && resolve(out) }) => ({ ...jobRecordOf(plan), postedFor }));
     this.#id = id;
-    if (out === undefined) return;
-    await withFolderState(out, this.#signal, async (state) => {
-      const latest = state && latestRun(state);
-      // The same command may have come first.
-      if (latest?.id !== id || latest.command?.work !== command.work) {
-        if (latest?.id !== (plan.state && latestRun(plan.state).id)) {
-          const hint = "Repeat this command when that one has ended, or choose another folder with --out.";
-          throw cliError("OUTPUT_EXISTS", `Another command has changed ${out} meanwhile.`, { hint });
-        }
-        await requireNoWriter(out);
-        await rearrange(out, state, plan, { id, command }, this.#signal);
-      }
-      this.#writing = await beginWriting(out);
-    });
+    if (out !== undefined) this.#writing = await new ResultsFolder(out).assign({ id, command }, plan, this.#signal);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -5,7 +5,6 @@ import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { shortId } from "../job-id.ts";
 import type { WaitingOptions } from "../options.ts";
-import { appendChange, readFolderState, withFolderState } from "../record/folder-record.ts";
 import {
   allEntries,
   type Entry,
@@ -16,7 +15,7 @@ import {
   runIndex,
 } from "../record/folder-state.ts";
 import { writeResults } from "../results/collect.ts";
-import { unmark } from "../results/not-final.ts";
+import { ResultsFolder } from "../results/folder.ts";
 
 /** Computing the tasks again is no answer to these. */
 const FATAL = ["OUTPUT_EXISTS", "DISK_FULL", "WRITE_FAILED", "TIMED_OUT"];
@@ -33,17 +32,16 @@ export async function refreshEarlier(
   isNeeded: (entry: Entry, state: FolderState) => boolean,
 ): Promise<Refreshed> {
   const { signal, dryRun } = context;
-  const state = await readFolderState(out, signal);
+  const folder = new ResultsFolder(out);
+  const state = await folder.read(signal);
   const runs = new Set<number>();
   let windowEnd: number | undefined;
   if (state === undefined) return { runs, windowEnd };
   const open = allEntries(state).filter((entry) => entry.result?.status !== "final" && isNeeded(entry, state));
 
   const refresh = async (run: number, { id, roots }: Run, isChecked: boolean): Promise<void> => {
-    if (isChecked && roots !== undefined && (await areAccepted(conun, roots, signal))) {
-      await unmark(out, id);
-      return withFolderState(out, signal, () => appendChange(out, { type: "accepted", run }));
-    }
+    if (isChecked && roots !== undefined && (await areAccepted(conun, roots, signal)))
+      return folder.accept(id, run, signal);
     if (!state.entries.some((entry) => entry.run === run)) return;
     const job = await conun.attach(id as JobId, { signal });
     const { waiting, claimed, committed, closed, done } = progressOf(await job.state({ signal }), Date.now() / 1000);

@@ -11,7 +11,6 @@ import { count } from "../../../output/output.ts";
 import type { InputSource, MapInputs } from "../inputs/inputs.ts";
 import { listed } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
-import { hasRecord, holdsResults, isSetAside, readFolderState, requireNoWriter } from "../record/folder-record.ts";
 import {
   allEntries,
   type CommandIdentity,
@@ -19,19 +18,22 @@ import {
   type FolderState,
   hasSucceeded,
   isConfirmed,
+  isSetAside,
   latestRun,
   MAX_RECORDED_TASKS,
   type Refreshed,
   runIndex,
 } from "../record/folder-state.ts";
+import { type Arrangement, ResultsFolder } from "../results/folder.ts";
+import { INDEX, resultName } from "../results/names.ts";
 import { inspect, refuseEdited } from "../results/own-files.ts";
-import { checkFolder, INDEX, isUnused, resultName } from "../results/results.ts";
+import { checkFolder, isUnused } from "../results/results.ts";
 import { isEditedTable } from "../results/table-file.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
+import { planClearance } from "./clearance.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
 import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
 import { describeOtherProcessors } from "./processors.ts";
-import { planClearance } from "./rearrange.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
 
 const INSPECTED_AT_ONCE = 8;
@@ -45,15 +47,10 @@ export interface RerunOptions extends JobOptions, InputSource, WaitingOptions {
   readonly reuseMounted?: boolean;
 }
 
-export interface RerunPlan {
+export interface RerunPlan extends Arrangement {
   readonly command: CommandIdentity;
-  readonly tasks: readonly SelectedTask[];
   /** The folder whose record gets the job when it is posted. */
   readonly out?: string | undefined;
-  /** The table of `--join`, which is outdated from then on. */
-  readonly table?: string | undefined;
-  /** What that record held, if there was one. */
-  readonly state?: FolderState | undefined;
   readonly earlier?: Refreshed;
   /** The job that the same command, or the same key, has posted already. */
   readonly resumed?: string;
@@ -61,7 +58,7 @@ export interface RerunPlan {
 
 /** A command, and the folder that holds earlier results. */
 interface Comparison {
-  readonly out: string;
+  readonly folder: ResultsFolder;
   readonly options: RerunOptions;
   readonly command: CommandIdentity;
   readonly wanted: readonly WantedTask[];
@@ -85,10 +82,11 @@ export async function planRerun(
   const command = identify(program, inputs, wanted, options);
   const whole = { command, tasks: wanted.map((task, seedIndex) => ({ ...task, seedIndex })) };
   if (out === undefined) return whole;
-  if (hasRecord(out)) await checkFolder(out, true);
-  const state = await readFolderState(out, signal);
+  const folder = new ResultsFolder(out);
+  if (folder.hasRecord()) await checkFolder(out, true);
+  const state = await folder.read(signal);
   if (state === undefined) return wait && (await isUnused(out, inputs.files)) ? { ...whole, out } : whole;
-  if (latestRun(state).command === undefined && holdsResults(out, state)) return whole;
+  if (latestRun(state).command === undefined && folder.holdsResults(state)) return whole;
 
   const waiting = wait ? options : { ...options, early: true };
   const keyed = options.key === undefined ? undefined : await conun.find(options.key, { signal });
@@ -99,10 +97,10 @@ export async function planRerun(
   }
   // Posting compares the key's job with all inputs. If it is an earlier job of this folder, its results come back.
   if (keyed !== undefined) return runIndex(state, keyed.id) < 0 ? whole : { ...whole, out, state };
-  await requireNoWriter(out);
+  await folder.requireNoWriter();
   const mayReuse = program.traits.mounts === undefined || options.reuseMounted === true;
   if (!mayReuse) context.out.note("all tasks run again, because mounted data may have changed; see --reuse-mounted");
-  return planChanges(context, conun, { out, options: waiting, command, wanted }, program, mayReuse);
+  return planChanges(context, conun, { folder, options: waiting, command, wanted }, program, mayReuse);
 }
 
 async function wantedTasks(inputs: MapInputs, { seed }: JobOptions, signal: AbortSignal): Promise<WantedTask[]> {
@@ -167,12 +165,13 @@ async function planChanges(
   mayReuse: boolean,
 ): Promise<RerunPlan> {
   const { signal } = context;
-  const { out, options, command, wanted } = comparison;
+  const { folder, options, command, wanted } = comparison;
+  const out = folder.path;
   const keys = new Set<string | undefined>(mayReuse ? wanted.map(({ key }) => key) : []);
   const isWanted = ({ key, run = -1, result }: Entry, { runs }: FolderState): boolean =>
     keys.has(key) && (result ?? runs[run]?.command)?.program === command.program;
   const earlier = await refreshEarlier(context, conun, out, options, isWanted);
-  const state = (await readFolderState(out, signal)) as FolderState;
+  const state = (await folder.read(signal)) as FolderState;
   const candidates = allEntries(state).filter(
     (entry) => isWanted(entry, state) && hasSucceeded(entry) && isConfirmed(entry, earlier),
   );
@@ -194,10 +193,11 @@ async function planChanges(
 /** Refuses what would destroy the user's files, and says what will happen. */
 async function reviewChanges(
   context: Context,
-  { out, options, command, wanted }: Comparison,
+  { folder, options, command, wanted }: Comparison,
   state: FolderState,
   tasks: readonly SelectedTask[],
 ): Promise<void> {
+  const out = folder.path;
   const known = new Set(allEntries(state).map(({ key }) => key));
   const isNamed = wanted[0]?.input !== undefined;
   const isSameSource = latestRun(state).command?.sources.some((one) => command.sources.includes(one));
@@ -205,7 +205,7 @@ async function reviewChanges(
   const isSameLayout = isNamed === (state.entries[0]?.input !== undefined);
   const inputFolder = options.folder ?? options.inputs;
   const readsResults = inputFolder !== undefined && resolve(inputFolder) === resolve(out);
-  if ((!isRelated || !isSameLayout || readsResults) && holdsResults(out, state)) {
+  if ((!isRelated || !isSameLayout || readsResults) && folder.holdsResults(state)) {
     const hint = "Choose another folder with --out, or move the files away.";
     throw cliError("OUTPUT_EXISTS", `${out} holds the results of an earlier job with other inputs.`, { hint });
   }

@@ -6,8 +6,9 @@ import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { survivingOutages } from "../../../outages.ts";
+import { ResultsFolder } from "../results/folder.ts";
 import { disputedFailure } from "../results/guarantee.ts";
-import { outcome, ResultFolder, requireAllOk } from "../results/results.ts";
+import { outcome, requireAllOk } from "../results/results.ts";
 import { JobScreen } from "../track/follow.ts";
 import { showRun } from "../track/run.ts";
 import type { Followed } from "./followers.ts";
@@ -73,11 +74,11 @@ export class Receiver implements Followed {
 
   async #save(result: TaskResult, signal: AbortSignal): Promise<void> {
     const { context, options } = this.#parts;
-    const folder = await ResultFolder.open(options.out, 1);
-    folder.downloads = { signal };
-    await folder.write(result, true);
-    if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
-    if (folder.renamed.warning !== undefined) context.out.note(folder.renamed.warning);
+    const writer = await new ResultsFolder(options.out).openWriter(1);
+    writer.downloads = { signal };
+    await writer.write(result, true);
+    if (writer.unreadable !== undefined) context.out.note(`warning: ${writer.unreadable}`);
+    if (writer.renamed.warning !== undefined) context.out.note(writer.renamed.warning);
   }
 
   #deliver(result: TaskResult): void {

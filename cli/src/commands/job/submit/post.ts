@@ -11,8 +11,8 @@ import { agreeOnBudget, type Known } from "../plan/budget.ts";
 import { showPreparing } from "../plan/preparing.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { updateRecord } from "../record/record.ts";
+import { ResultsFolder } from "../results/folder.ts";
 import { checkTable } from "../results/joined.ts";
-import { unmark } from "../results/not-final.ts";
 import { checkFolder } from "../results/results.ts";
 import { requireDistinctNames } from "../results/writable-names.ts";
 import { openCheckpoint } from "./checkpoint.ts";
@@ -95,7 +95,7 @@ export async function postJob(
       await agreed.onPlanned?.(prepared);
       shown.posting();
       await order.review?.(prepared);
-      if (replaced !== undefined && out !== undefined) await unmark(out, replaced);
+      if (replaced !== undefined && out !== undefined) await new ResultsFolder(out).unmark(replaced);
     },
     onSending: async (jobId, { spec, trial }) => {
       await order.onSending?.(jobId);

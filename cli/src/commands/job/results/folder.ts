@@ -1,0 +1,326 @@
+/**
+ * The owner of a results folder. Commands change one only through this class, and through the objects that it returns.
+ *
+ *     0.out, or the input's name   a task's file or folder                                    results.ts, recorder.ts
+ *     index.csv                    how each task ended, if results are named after inputs     index-file.ts
+ *     NOT-FINAL-<job>.txt          exists while that job's results may change                 not-final.ts
+ *     .stderr/, .failed/           logs and outputs of failed tasks                           results.ts
+ *     .renamed.txt                 original names of files that the disk does not allow       renamed-files.ts
+ *     earlier-<n>/                 results of a pipeline's earlier runs
+ *     .conun-results/
+ *       record.jsonl               the state in its first line, a change in each further one  ../record/folder-state.ts
+ *       samples.csv                which numbered result belongs to which sample              samples.ts
+ *       lock.*, writer.*           the commands that are using the folder                     ../record/presence.ts
+ *       moving.*, outdated.*       results that await another name, or a successor
+ *
+ * It changes in this order, and a command may be killed between any two writes:
+ *
+ * 1. `assign`, before a map's job is paid, clears the names that the job needs. A pipeline calls `moveEarlier` instead.
+ * 2. `openRecorder` finds the job's place in the record, and `openWriter` makes the folder.
+ * 3. `mark` precedes the first result that is not final. A result is recorded before its files are written.
+ * 4. `unmark` and the recorder's `end` follow the job's checks. If results stay marked, a later command calls `accept`.
+ * 5. `writeIndex` and `writeSamples` list the results, and do so before step 4 too if those are marked. The digest of the
+ *    index, or of the table of `--join` (joined.ts), is recorded before that file is replaced.
+ *
+ * The record is read and replaced only under the lock. While there is a writer, no other command can do step 1.
+ */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { access, appendFile, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { renameWhenFree, writePrivate } from "@conun/sdk/internal/node";
+import { conunPaths } from "@conun/sdk/node";
+import { cliError } from "../../../errors.ts";
+import { makeFolder, replaceFile, writing } from "../../../files.ts";
+import {
+  allEntries,
+  type Entry,
+  entryId,
+  FOLDER_VERSION,
+  type FolderChange,
+  type FolderState,
+  isSetAside,
+  latestRun,
+  MAX_RECORDED_TASKS,
+  parseRecord,
+  type Run,
+  runIndex,
+  setAside,
+} from "../record/folder-state.ts";
+import { announce, lockFolder, present } from "../record/presence.ts";
+import { type JobRecord, readRecord } from "../record/record.ts";
+import { planClearance } from "../reuse/clearance.ts";
+import type { SelectedTask } from "../reuse/select.ts";
+import { isUnfinished } from "../submit/unfinished.ts";
+import { removeFailedOutput } from "./failed-output.ts";
+import { INDEX, logPath, markName, NUMBERED_RESULT, RECORD_FOLDER, resultName } from "./names.ts";
+import { removeLog, removeResults } from "./own-files.ts";
+import { Recorder, type RecorderOptions } from "./recorder.ts";
+import { checkFolder, isUnused, notWritable, ResultWriter } from "./results.ts";
+import { type SampleList, sampleTable } from "./samples.ts";
+import { isEditedTable, replaceTable } from "./table-file.ts";
+
+const MOVING = "moving.";
+
+export interface Arrangement {
+  readonly tasks: readonly SelectedTask[];
+  /** The table of `--join`, which is outdated once the job is posted. */
+  readonly table?: string | undefined;
+  /** What the folder's record held, if there was one. */
+  readonly state?: FolderState | undefined;
+}
+
+export class ResultsFolder {
+  readonly path: string;
+  readonly #home: string;
+  readonly #record: string;
+  /** Hidden, because scripts take every other file of the folder for a result, and so does a later `job map`. */
+  readonly #samples: string;
+
+  constructor(path: string) {
+    this.path = path;
+    this.#home = join(path, RECORD_FOLDER);
+    this.#record = join(this.#home, "record.jsonl");
+    this.#samples = join(this.#home, "samples.csv");
+  }
+
+  hasRecord(): boolean {
+    return existsSync(this.#record);
+  }
+
+  /** Undefined if the folder has no record. @throws CliError JOB_RECORD_UNREADABLE. */
+  async read(signal: AbortSignal): Promise<FolderState | undefined> {
+    return this.hasRecord() ? this.#locked(signal, (state) => state) : undefined;
+  }
+
+  /** Whether any of the recorded results is still there. */
+  holdsResults(state: FolderState): boolean {
+    return allEntries(state).some(
+      (entry) => entry.result !== undefined && !isSetAside(entry) && existsSync(join(this.path, entry.name)),
+    );
+  }
+
+  /** @throws CliError OUTPUT_EXISTS. */
+  async requireNoWriter(): Promise<void> {
+    const [writer] = await present(this.#home, "writer");
+    if (writer === undefined) return;
+    throw cliError("OUTPUT_EXISTS", `Another command is writing results to ${this.path}.`, {
+      hint: `Wait for it or stop it, or choose another folder with --out. If none is running, delete ${writer}.`,
+    });
+  }
+
+  /**
+   * Makes the folder ready for a new run, and keeps other commands from rearranging it until the result is disposed of.
+   *
+   * @throws CliError OUTPUT_EXISTS if the folder has changed since the plan was made, or edited files are in the way.
+   */
+  assign(run: Run, plan: Arrangement, signal: AbortSignal): Promise<AsyncDisposable> {
+    return this.#locked(signal, async (state) => {
+      const latest = state && latestRun(state);
+      // The same command may have come first.
+      if (latest?.id !== run.id || latest.command?.work !== run.command?.work) {
+        if (latest?.id !== (plan.state && latestRun(plan.state).id)) {
+          const hint = "Repeat this command when that one has ended, or choose another folder with --out.";
+          throw cliError("OUTPUT_EXISTS", `Another command has changed ${this.path} meanwhile.`, { hint });
+        }
+        await this.requireNoWriter();
+        await this.#rearrange(state, plan, run, signal);
+      }
+      return announce(this.#home, "writer");
+    });
+  }
+
+  /**
+   * Makes room for the results of a pipeline's job: those of another one, as of a step before it was changed, go into a
+   * folder of their own. Nothing is deleted: they were paid for.
+   *
+   * @returns Where they went, if there were any.
+   */
+  async moveEarlier(jobId: string): Promise<string | undefined> {
+    const lastJob = join(conunPaths().data, "folders", createHash("sha256").update(resolve(this.path)).digest("hex"));
+    if ((await readFile(lastJob, "utf8").catch(() => undefined)) === jobId) return undefined;
+    const names: string[] = await readdir(this.path).catch(() => []);
+    const earlier = names.filter((name) => name === INDEX || NUMBERED_RESULT.test(name));
+    let number = 1;
+    while (names.includes(`earlier-${number}`)) number++;
+    const aside = join(this.path, `earlier-${number}`);
+    if (earlier.length > 0) await mkdir(aside);
+    for (const name of earlier) await renameWhenFree(join(this.path, name), join(aside, name));
+    await writePrivate(lastJob, jobId, true);
+    return earlier.length === 0 ? undefined : aside;
+  }
+
+  /**
+   * A folder without results gets a record. One with the results of unrelated jobs keeps theirs.
+   *
+   * @returns Undefined for a job that is too large, and in a folder that an earlier release has filled.
+   */
+  async openRecorder(
+    jobId: string,
+    tasks: number,
+    given: Omit<RecorderOptions, "saving" | "programOfRetry">,
+  ): Promise<Recorder | undefined> {
+    if (tasks > MAX_RECORDED_TASKS) return undefined;
+    await checkFolder(this.path, true);
+    const record = await readRecord(jobId);
+    const options = { ...given, programOfRetry: async (id: string) => (await readRecord(id)).programIdentity };
+    const unsaved = (): Recorder => new Recorder(this.path, firstState(jobId, tasks, record), jobId, options);
+    // Another command may begin to write while the folder is listed.
+    const mayRecord = this.hasRecord() || (await isUnused(this.path, record.names)) || this.hasRecord();
+    if (!mayRecord) return record.part && unsaved();
+    return this.#locked(options.signal, async (found) => {
+      let state = found;
+      if (state === undefined || (latestRun(state).id !== jobId && (await this.#isAbandoned(state)))) {
+        state = { ...firstState(jobId, tasks, record), tables: found?.tables ?? [] };
+        await remove(this.#samples);
+        await this.#save(state);
+      }
+      if (runIndex(state, jobId) < 0) return unsaved();
+      const saving = { ...(await announce(this.#home, "writer")), append: this.#append.bind(this) };
+      return new Recorder(this.path, state, jobId, { ...options, saving });
+    });
+  }
+
+  /**
+   * @param names Files that were the inputs, in the order of the tasks.
+   * @param recorder With it, the folder has the tasks and names of its record.
+   * @throws CliError USAGE if the folder cannot be made.
+   */
+  async openWriter(tasks: number, names?: readonly string[], recorder?: Recorder): Promise<ResultWriter> {
+    try {
+      await makeFolder(this.path);
+      await access(this.path, constants.W_OK);
+    } catch (cause) {
+      throw notWritable(this.path, cause);
+    }
+    return new ResultWriter(this.path, tasks, names, recorder);
+  }
+
+  isMarked(jobId: string): boolean {
+    return existsSync(join(this.path, markName(jobId)));
+  }
+
+  /** Leaves a note that a job's results are not final. @returns Its path. */
+  async mark(jobId: string, note: string): Promise<string> {
+    const path = join(this.path, markName(jobId));
+    await replaceFile(path, note);
+    return path;
+  }
+
+  /** @param text From `indexText`. @returns A warning if the user has edited the index, which then stays. */
+  async writeIndex(text: Iterable<string>, recorder?: Recorder): Promise<string | undefined> {
+    const path = join(this.path, INDEX);
+    if (recorder?.tables !== undefined) return replaceTable(path, text, recorder.tables);
+    await replaceFile(path, text);
+    return undefined;
+  }
+
+  /** Writes the list, unless there are no samples, or the folder's record is of other jobs. */
+  async writeSamples(samples: readonly string[] | undefined, results: ResultWriter): Promise<SampleList> {
+    if (samples?.length !== results.tasks || results.recorder?.tables === undefined) return {};
+    const { table, example } = sampleTable(samples, results);
+    await replaceFile(this.#samples, [table]);
+    return { path: this.#samples, text: `${example}all samples are listed in ${this.#samples}` };
+  }
+
+  unmark(jobId: string): Promise<void> {
+    return rm(join(this.path, markName(jobId)), { force: true });
+  }
+
+  /** The chain has accepted a job's results as they are. @param run The job's position in the record. */
+  async accept(jobId: string, run: number, signal: AbortSignal): Promise<void> {
+    await this.unmark(jobId);
+    await this.#locked(signal, () => this.#append({ type: "accepted", run }));
+  }
+
+  async #isAbandoned(state: FolderState): Promise<boolean> {
+    if (this.holdsResults(state) || (await present(this.#home, "writer")).length > 0) return false;
+    return !(await isUnfinished(latestRun(state).id));
+  }
+
+  /** Clears away outdated results and tables, and renumbers the rest. */
+  async #rearrange(state: FolderState | undefined, plan: Arrangement, run: Run, signal: AbortSignal): Promise<void> {
+    const { tasks, table } = plan;
+    const { runs = [], tables = [], entries: before = [] } = state ?? {};
+    const { intact, outdated, leftovers } = await planClearance(this.path, state, tasks, signal);
+    await removeResults(outdated);
+    for (const [index, { result }] of before.entries()) {
+      await removeLog(logPath(this.path, index), result?.log);
+      await removeFailedOutput(this.path, result?.failedOutput);
+    }
+    await remove(this.#samples);
+    for (const path of [join(this.path, INDEX), table]) {
+      if (path !== undefined && !(await isEditedTable(path, tables))) await remove(path);
+    }
+
+    // A `job get` may have replaced a result since the tasks were selected.
+    const results = new Map(allEntries(state).map((entry) => [entryId(entry), entry.result]));
+    let posted = 0;
+    const entries = tasks.map(({ reused, ...task }): Entry => {
+      if (reused === undefined) return { ...task, run: runs.length, task: posted++ };
+      return { ...reused, ...task, result: results.get(entryId(reused)) };
+    });
+    const used = new Set(entries.map((entry) => entry.run));
+    for (const [index, { id }] of runs.entries()) if (!used.has(index)) await this.unmark(id);
+    const moved = tasks.flatMap(({ reused, name }) => (reused === undefined || reused.name === name ? [] : [reused]));
+    const next = { runs: [...runs, run], entries, leftovers: [...leftovers, ...intact.map(setAside)], tables };
+    await this.#save(next, [...moved, ...intact]);
+  }
+
+  /** Runs an action on the current state, while no other command opens or rearranges the folder. */
+  async #locked<T>(signal: AbortSignal, action: (state: FolderState | undefined) => T | Promise<T>): Promise<T> {
+    await writing(this.path, makeFolder(this.#home));
+    await using _ = await lockFolder(this.#home, signal);
+    const state = this.hasRecord() ? parseRecord(this.#record, await readFile(this.#record, "utf8")) : undefined;
+    await this.#finishMoves(state);
+    return await action(state);
+  }
+
+  /**
+   * Replaces the state. Results that get another name wait beside the record meanwhile, so after a crash each returns to the
+   * name that the surviving state gives it.
+   *
+   * @param moved Their entries in the old state.
+   */
+  async #save(state: FolderState, moved: readonly Entry[] = []): Promise<void> {
+    for (const entry of moved) {
+      const path = join(this.path, entry.name);
+      await writing(path, renameWhenFree(path, join(this.#home, MOVING + entryId(entry))));
+    }
+    await replaceFile(this.#record, JSON.stringify({ version: FOLDER_VERSION, ...state }));
+    await this.#finishMoves(state);
+  }
+
+  /** The line break comes first, so that a line that was cut off does not spoil the next one. */
+  #append(change: FolderChange): Promise<void> {
+    return writing(this.#record, appendFile(this.#record, `\n${JSON.stringify(change)}`));
+  }
+
+  async #finishMoves(state: FolderState | undefined): Promise<void> {
+    const waiting = new Set((await readdir(this.#home)).filter((name) => name.startsWith(MOVING)));
+    for (const entry of waiting.size === 0 ? [] : allEntries(state)) {
+      const name = MOVING + entryId(entry);
+      if (!waiting.has(name)) continue;
+      const path = join(this.path, entry.name);
+      if (existsSync(path))
+        throw cliError("OUTPUT_EXISTS", `${path} is in the way of a result.`, { hint: "Move it away." });
+      await writing(path, makeFolder(dirname(path)));
+      await writing(path, renameWhenFree(join(this.#home, name), path));
+    }
+  }
+}
+
+const remove = (path: string): Promise<void> => writing(path, rm(path, { force: true }));
+
+function firstState(id: string, tasks: number, { command, keys, names, part }: JobRecord): FolderState {
+  const total = part?.total ?? tasks;
+  const entries = Array.from({ length: total }, (_, index): Entry => {
+    const input = (part?.names ?? names)?.[index];
+    return { name: resultName(index, total, input), input, seedIndex: index };
+  });
+  for (let task = 0; task < tasks; task++) {
+    const own = { run: 0, task, key: keys?.[task], seedIndex: part?.seedIndexes[task] ?? task };
+    Object.assign(entries[part?.indexes[task] ?? task] as Entry, own);
+  }
+  return { runs: [{ id, command }], entries, leftovers: [], tables: [] };
+}
