@@ -36,9 +36,11 @@ export const linesOf = (text: string): string[] => text.split("\n").filter((line
 const masked = (line: string): string =>
   VARYING.reduce((text, [pattern, mask]) => text.replace(pattern, mask), line.trim().replace(/\s+/g, " "));
 
+const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+
 function isSameLine(shown: string, printed: string): boolean {
   const parts = masked(shown).split(OMITTED);
-  return new RegExp(`^${parts.map((part) => RegExp.escape(part)).join(".*")}$`).test(masked(printed));
+  return new RegExp(`^${parts.map(escaped).join(".*")}$`).test(masked(printed));
 }
 
 /** @returns The real id for each id that the page shows; undefined if the page shows something else than was printed. */
