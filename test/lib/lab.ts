@@ -1,10 +1,10 @@
 // A lab as docs/start/lab.md sets it up: a real validator, desktops and users, each with a home folder of its own.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { membersHere } from "../../network-node/test/lib/network.ts";
-import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, start } from "./process.ts";
+import { stepOf } from "./shown.ts";
 import { until } from "./until.ts";
 
 export const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
@@ -17,11 +17,9 @@ export interface Given {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The commands in the page's code blocks. Tests install no services, so these run in the foreground. */
-export function documentedCommands(): string[] {
-  const blocks = readFileSync(at("docs/start/lab.md"), "utf8").matchAll(/^## \d.*\n+```sh\n([^`]+)\n```/gm);
-  return [...blocks].flatMap(([, lines = ""]) => lines.replaceAll(" --service", "").split("\n"));
-}
+/** The page's command that begins with these words. Tests install no services, so it runs in the foreground. */
+export const documentedCommand = (beginning: string): string =>
+  stepOf("docs/start/lab.md", beginning).command.replace(" --service", "");
 
 export class Computer {
   /** Its home, and the working directory of its commands. */

@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { describeWithEngines, membersHere } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, startCommand } from "./process.ts";
+import { expectShown, stepOf } from "./shown.ts";
 
 export const PRIMES = at("examples", "primes", "primes.wasm");
 
@@ -16,6 +17,13 @@ interface OwnNetwork {
   lied: string;
   start(line: string, input?: string): Program;
   type(line: string, input?: string): Promise<string>;
+}
+
+function expectOnPage(beginning: string, printed: string, validators: number): void {
+  expectShown(stepOf("docs/operate/private-network.md", beginning), printed, {
+    "1965186995": /(?<=chain |chain id )\d+/g,
+    "4 validators": `${validators} validators`,
+  });
 }
 
 /** Founds a network where a worker redoes a refuted task. `tests` continue from there. */
@@ -64,10 +72,14 @@ export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => v
 
     it("is founded and started, and gives a new wallet CON", async () => {
       const [first] = await membersHere(validators);
-      await type(`conun network new demo --here ${validators} --port ${first?.port}`);
+      const founding = start(`conun network new demo --here ${validators} --port ${first?.port}`);
+      expect(await founding.ended, founding.log).to.equal(0);
+      expectOnPage("conun network new", founding.log + founding.out, validators);
       own.network = start("conun network start --workers 0 --forgers 1");
-      await Promise.all([own.network.line(), type("conun wallet new"), type("conun-worker init")]);
-      await type("conun wallet fund");
+      const [wallet] = await Promise.all([type("conun wallet new"), own.network.line(), type("conun-worker init")]);
+      expectOnPage("conun network start", own.network.out, validators);
+      expectOnPage("conun wallet new", wallet, validators);
+      expectOnPage("conun wallet fund", await type("conun wallet fund"), validators);
       expect(own.network.log).to.match(/gave the workers [\d,.]+ CON/);
     });
 

@@ -13,9 +13,9 @@ import { itWithNginx, startNginx } from "../../pay-node/test/lib/nginx.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { readNodeRecord } from "../../worker-node/src/fleet/public/node-record.ts";
 import { publicSection } from "../../worker-node/test/lib/public-nodes.ts";
-import { blocksOf } from "../lib/documents.ts";
 import { startProxy } from "../lib/http-proxy.ts";
 import { Computer } from "../lib/lab.ts";
+import { expectShown, stepOf } from "../lib/shown.ts";
 import { until } from "../lib/until.ts";
 import { volume } from "../lib/volume.ts";
 
@@ -23,10 +23,14 @@ const PRIMES = at("examples", "primes", "primes.wasm");
 const PASSWORD = "correct horse battery staple";
 const TASKS = 6;
 
-const commandsOf = (page: string, url: string): string[] =>
-  blocksOf(page)
-    .filter(({ info }) => info === "sh")
-    .flatMap(({ code }) => code.trim().replace("https://fleet.example.org", url).split("\n"));
+const EXAMPLE_URL = "https://fleet.example.org";
+const PAYOUTS = stepOf("docs/operate/public-fleet.md", "conun-worker stake payouts");
+const START = stepOf("docs/operate/public-fleet.md", "conun-worker start");
+const FLEET = stepOf("docs/operate/public-fleet.md", "conun-worker fleet");
+const WORKER_EARNINGS = stepOf("docs/start/first-worker.md", "conun-worker earnings");
+const JOIN = stepOf("docs/start/earn.md", "conun-worker join");
+const EARNINGS = stepOf("docs/start/earn.md", "conun-worker earnings");
+const SPEND = stepOf("docs/start/earn.md", "echo 1000 | conun job run");
 
 describeWithEngines("a stranger's PC in a public fleet", function () {
   this.timeout(600_000);
@@ -43,8 +47,12 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     const proxy = opened.adopt(await startProxy(), (started) => started.stop());
     const pin = pinOfKey(new X509Certificate(tls.ca).publicKey.export({ type: "spki", format: "der" }));
     const url = `https://fleet.test:${tls.port}/tls-${pin}`;
-    const [PAYOUTS, START] = commandsOf("docs/operate/public-fleet.md", url);
-    const [JOIN, EARNINGS, SPEND] = commandsOf("docs/start/earn.md", url);
+    const joinLine = `${JOIN.command.replace(EXAMPLE_URL, url)} --always`;
+    const examples = {
+      [EXAMPLE_URL]: url,
+      "https://node.example.org": /http:\/\/127\.0\.0\.1:\d+/g,
+      "/home/mina/.config/conun": pc.env.CONUN_CONFIG_DIR,
+    };
 
     writeFileSync(join(server.folder, "password"), PASSWORD, { mode: 0o600 });
     const env = { CONUN_NETWORK: "open", CONUN_PASSWORD_FILE: "password", CONUN_PUBLIC_PORT: `${section.port}` };
@@ -58,12 +66,14 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     await network.line(300);
     await operate("conun wallet fund");
     await operate("conun-worker stake setup 1000 --wallet-password-file password --yes");
-    await operate(`${PAYOUTS} --wallet-password-file password --yes`);
-    const coordinator = server.start(START, { env });
+    const payouts = await operate(`${PAYOUTS.command} --wallet-password-file password --yes`);
+    expectShown(PAYOUTS, payouts.log + payouts.out);
+    const coordinator = server.start(START.command.replace(EXAMPLE_URL, url), { env });
     await coordinator.line();
+    expectShown(START, coordinator.out, examples);
 
     const atHome = { env: { HTTPS_PROXY: proxy.url } };
-    let node = pc.start(`${JOIN} --always`, atHome);
+    let node = pc.start(joinLine, atHome);
     const record = () => readNodeRecord(join(pc.env.CONUN_DATA_DIR, "worker"));
     const waitFor = (what: string, ask: () => boolean) =>
       until(what, ask, { seconds: 600, context: () => node.log + coordinator.log });
@@ -76,9 +86,12 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
       await waitFor("the node has computed", () => record().statement.tasks > before);
     };
     await computeJob(1000);
+    // No user can be detected here, so the test adds --always.
+    const idle = { "4 of its cores, while nobody uses it": /\d+ of its cores, even while it is in use \(.*\)/g };
+    expectShown(JOIN, node.out + node.log, { ...examples, ...idle });
     const { address } = record();
     await node.end("SIGKILL");
-    node = pc.start(`${JOIN} --always`, atHome);
+    node = pc.start(joinLine, atHome);
     await computeJob(2000);
     expect(node.out).to.contain(address);
     await waitFor("the node is paid", () => record().statement.pending === "0" && record().statement.due === "0");
@@ -89,10 +102,16 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     expect(node.log)
       .to.contain("keeps 15 %")
       .and.match(/This fleet|this machine would earn/);
-    const { out } = await pc.run(EARNINGS, atHome);
+    const { out } = await pc.run(EARNINGS.command, atHome);
+    expectShown(EARNINGS, out, { ...examples, "tasks 2": new RegExp(`tasks +${tasks}`, "g") });
     expect(out).to.match(/earned +0\.\d+ CON\n +held back +0\.\d+ CON.*\n.*\n +paid +0\.\d+ CON/);
-    const spend = new RegExp(SPEND.replace(/URL|FILE/g, "\\S+")).exec(out)[0];
+    const counts = { "2": /(?<=^0x\w+ +)\d+/gm, "2 checks passed": /\d+ checks? passed/g };
+    expectShown(FLEET, (await operate(FLEET.command)).out, counts);
+    const earnings = await operate(WORKER_EARNINGS.command);
+    expectShown(WORKER_EARNINGS, earnings.out, { "with 1 batches": /with \d+ batches/g });
+    const spend = /conun job run PROGRAM .*/.exec(out)[0];
     const job = await pc.run(`${spend.replace("PROGRAM", PRIMES)} --input - --yes`, { input: "1000" });
+    expectShown(SPEND, job.log + job.out);
     expect(job.out).to.equal("168\n");
     for (const file of ["wallet.json", "login.json"]) {
       expect(existsSync(join(pc.env.CONUN_CONFIG_DIR, file)), file).to.equal(false);

@@ -9,7 +9,7 @@ import { connectVoter } from "../../cli/src/commands/network/votes/voter.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../lib/command.ts";
-import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
+import { type Computer, documentedCommand, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import { type Program, startCommand } from "../lib/process.ts";
 import { pythonWithRequirements } from "../lib/python-requirements.ts";
@@ -49,8 +49,8 @@ describeWithEngines("a lab's default network and pool", () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   it("apply to the manual's job", async () => {
-    write("classify.py", "import sys\nprint(len(sys.stdin.read()))\n");
-    const words = documentedCommands().at(-1).split(" ").slice(1);
+    write("count.py", "import sys\nprint(len(sys.stdin.read()))\n");
+    const words = documentedCommand("conun job map").replace("texts/", "photos/").split(" ").slice(1);
     expect(await outputOf(command(), words))
       .to.contain("1 of 1")
       .and.contain("thread-hours");

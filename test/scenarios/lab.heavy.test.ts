@@ -1,4 +1,5 @@
-// The commands of docs/start/lab.md on a real validator, with containers. lab-upkeep.heavy.test.ts has the slow cases.
+// The commands of docs/start/lab.md on a real validator, with containers, and the output that the manual shows for a lab.
+// lab-upkeep.heavy.test.ts has the slow cases.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
@@ -7,16 +8,27 @@ import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { PageMachine } from "../../worker-node/test/lib/page-process.ts";
-import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
+import { type Computer, documentedCommand, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
+import { type Examples, expectShown, stepOf } from "../lib/shown.ts";
 import { startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
 
 const MARKET = /\bCON\b|\b(gas|stake|chain|bond|refund)/;
+const LAB = "docs/start/lab.md";
+const CLOSED = "docs/operate/closed-network.md";
+const CONTAINERS = "docs/operate/containers.md";
+const MAINTENANCE = "docs/operate/network-maintenance.md";
+const MONITORING = "docs/operate/monitoring.md";
 
 describeWithEngines("a lab that follows its page of the manual", () => {
-  const [START, INVITE_MACHINES, INVITE_USER, JOIN, LOGIN, MAP] = documentedCommands();
+  const START = documentedCommand("conun network start");
+  const INVITE_MACHINES = documentedCommand("conun network invite desktops");
+  const INVITE_USER = documentedCommand("conun network invite student");
+  const JOIN = documentedCommand("conun-worker join");
+  const LOGIN = documentedCommand("conun login");
+  const MAP = documentedCommand("conun job map");
   const machine = hostname().split(".")[0];
   let lab: Lab;
   let laptop: Computer;
@@ -25,11 +37,39 @@ describeWithEngines("a lab that follows its page of the manual", () => {
   let forStudent: string;
   let image: string;
 
+  function expectOn(page: string, beginning: string, printed: string, more: Examples = {}): void {
+    const { port } = new URL(lab.url);
+    expectShown(stepOf(page, beginning), printed, {
+      "/home/admin": lab.server.folder,
+      "port 8600 of 10.0.0.5": `port ${port} of 127.0.0.1`,
+      "10.0.0.5:8600": `127.0.0.1:${port}`,
+      pc1: new RegExp(`\\b${RegExp.escape(machine)}(?=[ .])`, "g"),
+      ...more,
+    });
+  }
+
+  /** Runs a page's command until it prints what the page shows, because a worker reports its state with a delay. */
+  async function untilShown(computer: Computer, page: string, line: string, more?: Examples): Promise<void> {
+    let difference = "";
+    const isShown = async (): Promise<boolean> => {
+      const command = computer.start(line);
+      await command.ended;
+      try {
+        expectOn(page, line, command.out, more);
+        return true;
+      } catch (error) {
+        difference = String(error);
+        return false;
+      }
+    };
+    await until(`the output of ${line}`, isShown, { context: () => difference });
+  }
+
   /** The page's job, with a small image in place of Python's. */
   async function countBytes(computer, flags = "") {
-    mkdirSync(join(computer.folder, "photos"));
-    writeFileSync(join(computer.folder, "photos", "cat"), "meow");
-    const line = MAP.replace("classify.py", "").replace("--native", `--image ${image} ${flags} --early -- wc -c`);
+    mkdirSync(join(computer.folder, "texts"));
+    writeFileSync(join(computer.folder, "texts", "cat"), "meow");
+    const line = `${MAP.replace("count.py", "").replace("--native", `--image ${image}`)} ${flags} --early -- wc -c`;
     const { out, log } = await computer.run(line);
     const results = join(computer.folder, /1 of 1 in (\S+)/.exec(out)[1]);
     const file = readdirSync(results).find((name) => name.startsWith("cat"));
@@ -45,12 +85,19 @@ describeWithEngines("a lab that follows its page of the manual", () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   it("gets a first result without an address, a wallet or a pool's number, for a user who is newer than the worker", async () => {
-    forMachines = (await lab.server.run(INVITE_MACHINES)).out;
-    worker = await lab.desktop("desktop", forMachines, { line: JOIN });
+    expectOn(LAB, "conun network start", lab.validator.out);
+    const machines = await lab.server.run(INVITE_MACHINES);
+    expectOn(LAB, INVITE_MACHINES, machines.out + machines.log);
+    forMachines = machines.out;
+    worker = await lab.desktop("desktop", forMachines, { line: JOIN, env: { CONUN_WORK_CORES: "2" } });
     const joined = worker.log.replace(/^\{.*\n/gm, "");
-    expect(joined).to.contain(`joined the pool lab as ${machine}`).and.contain("every user whom");
-    forStudent = (await lab.server.run(INVITE_USER)).out;
+    expectOn(LAB, "conun-worker join", joined);
+    const student = await lab.server.run(INVITE_USER);
+    expectOn(LAB, INVITE_USER, student.out + student.log);
+    forStudent = student.out;
     const login = await laptop.run(LOGIN, { input: forStudent });
+    expectOn(LAB, LOGIN, login.log + login.out);
+    await untilShown(lab.server, LAB, "conun status");
     const job = await countBytes(laptop);
     expect(job).to.contain("for pool lab").and.contain("readable by lab members");
     expect(job).to.contain("no result, because the lab's machines are trusted").and.not.contain("were not checked");
@@ -73,17 +120,28 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const finished = async () => /^0x\w+(?= .* done )/m.exec(await said(laptop, "conun job list"))?.[0];
     const job = await until("the first job is done", finished);
     const desktop = lab.computer("desktop");
+    await untilShown(lab.server, LAB, "conun network usage", {
+      "30,848": /(?<=^student +active +1 +)30,8\d\d/gm,
+      "94 B": /\d+ B(?= +\d{4}-)/g,
+      "0.0003031": /(?<=^student .* never +)\S+/gm,
+    });
+    await untilShown(desktop, MONITORING, "conun-worker status", { "process 31289": /process \d+/g });
+    await untilShown(desktop, MONITORING, "conun-worker why");
+    await untilShown(lab.server, MAINTENANCE, "conun network status", {
+      "ZZ 60 0 1.17.11 0.39.0": /ZZ +\d+ +0 +\S+ +\S+/g,
+    });
     for (const [computer, line, plain, detail] of [
       [laptop, `conun job describe ${job}`, /used +less than 0.01 thread-hours/, /funded +[\d.]+ CON/],
       [laptop, `conun job explain ${job} 0`, `${machine} took the task`, /time +gas +transaction/],
       [desktop, "conun-worker status", /containers +on/, /stake +.* CON/],
       [desktop, "conun-worker doctor", /account: ready/, /stake: .* CON/],
     ]) {
-      expect(await said(computer, line)).to.match(new RegExp(plain));
+      const text = await said(computer, line);
+      expect(text).to.match(new RegExp(plain));
+      if (line === "conun-worker doctor") for (const page of [MONITORING, CONTAINERS]) expectOn(page, line, text);
       expect((await computer.run(`${line} --verbose`)).out).to.match(detail);
     }
     expect(await said(laptop, `conun job get ${job} --revealed --out unchecked`)).to.match(/checked +no result/);
-    expect(await said(desktop, "conun-worker why")).to.match(/held back|not worked on/);
     expect(await said(desktop, "conun-worker pause 1s")).to.contain("Tasks are paused");
     const described = JSON.parse((await laptop.run(`conun job describe ${job} --output json`)).out);
     expect(described).to.include.keys("funded", "spent", "guarantee");
@@ -150,7 +208,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const waiting = laptop.start(`conun job map --image ${image} --lines - -- sleep 3000`, { input: "1" });
     const job = await until("the job", () => /job (0x[\da-f]{8})/.exec(waiting.log)?.[1]);
     await until("its lease", async () => (await laptop.run(`conun job explain ${job} 0`)).out.includes("leased by"));
-    await lab.server.run(`conun network drain ${machine}`);
+    expectOn(CLOSED, "conun network drain", (await lab.server.run(`conun network drain ${machine}`)).out);
     const stopped = await lab.server.run(`conun job cancel ${job} --yes --output json`);
     expect(JSON.parse(stopped.out)).to.include({ user: "student", unstopped: 0 });
     expect(await waiting.ended).not.to.equal(0);
@@ -158,6 +216,24 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const status = (await laptop.run("conun status")).out;
     expect(status).to.contain("draining");
     expect(waiting.log + status).not.to.match(MARKET);
+  });
+
+  it("prints what the manual shows for a user's invitation, quota and revocation", async () => {
+    for (const name of ["invite", "quota", "usage", "revoke"]) {
+      const { command } = stepOf(CLOSED, `conun network ${name}`);
+      const { out, log } = await lab.server.run(command);
+      expectOn(CLOSED, command, out + log);
+    }
+  });
+
+  it("prints what the manual shows for allowing containers and offering a folder", async () => {
+    const { folder } = lab.computer("genomes");
+    writeFileSync(join(folder, "genome.fa"), "");
+    for (const name of ["allow", "mount"]) {
+      const { command } = stepOf(CONTAINERS, `conun-worker containers ${name}`);
+      const { out, log } = await lab.computer("desktop").run(command.replace("/nfs/genomes", folder));
+      expectOn(CONTAINERS, command, log + out, { "/nfs/genomes": folder });
+    }
   });
 
   it("takes a machine through its page, where refused invitations leave it able to try again", async () => {

@@ -2,7 +2,7 @@ import { STORAGE_TIP } from "@conun/sdk/internal";
 
 const [KIB, MIB] = [2 ** 10, 2 ** 20];
 
-/** What a validator's public port does for its clients at most. docs/operate/private-network.md states these figures. */
+/** What a validator's public port does for its clients at most. docs/reference/private-networks.md states these figures. */
 export const LIMITS = {
   /** Of a request to the chain or the index. */
   requestBytes: 2 * MIB,

@@ -1,4 +1,4 @@
-// How a job's steps convert to time, for those who have not posted it: docs/operate/closed-network.md, "Usage report".
+// How a job's steps convert to time, for those who have not posted it: docs/reference/private-networks.md, "How usage is counted".
 import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { REFERENCE_PRICE } from "../protocol/network-prices.ts";

@@ -8,6 +8,7 @@ import { expect } from "chai";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { scriptOf } from "../../../test/lib/command.ts";
 import { blocksOf, DOCUMENTS } from "../../../test/lib/documents.ts";
+import { expectShown, stepOf } from "../../../test/lib/shown.ts";
 import { insteadOfNewKey, systemWorkerNote } from "../../src/commands/key-advice.ts";
 import { writeStatus } from "../../src/services/status/status-file.ts";
 import { word } from "../lib/samples.ts";
@@ -29,12 +30,19 @@ describe("conun-worker on a new machine", function () {
     return spawnSync(process.execPath, [...main, ...words], { env, encoding: "utf8" });
   }
 
-  it("does the first command of the page for homes", () => {
-    const [english = "", korean] = ["docs/operate/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
-    expect(korean?.replace(/".*"/, "")).to.equal(english.replace(/".*"/, ""));
-    const { status, stdout, stderr } = type(english);
-    expect(status, stderr).to.equal(0);
-    expect(stdout).to.match(/a day of work without a pause would bring about [\d.]+ CON.*--network ADDRESS/s);
+  for (const page of ["docs/operate/home.md", "docs/operate/earnings.md"]) {
+    it(`prints the estimate that ${page} shows`, () => {
+      const step = stepOf(page, "conun-worker simulate");
+      const { status, stdout, stderr } = type(step.command);
+      expect(status, stderr).to.equal(0);
+      expectShown(step, stdout, { "2.89 * 10^9 steps": /[\d.]+ \* 10\^\d+ steps/g });
+      expect(stdout).to.contain("--network ADDRESS");
+    });
+  }
+
+  it("has the same first command on the Korean page for homes", () => {
+    const english = stepOf("docs/operate/home.md", "conun-worker simulate").command;
+    expect(blocksOf("docs/ko/home.md")[0]?.code.trim().replace(/".*"/, "")).to.equal(english.replace(/".*"/, ""));
   });
 
   it("stakes what simulate recommends in every example", () => {

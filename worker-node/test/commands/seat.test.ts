@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { scriptOf } from "../../../test/lib/command.ts";
+import { expectShown, stepOf } from "../../../test/lib/shown.ts";
+import { joinText } from "../../src/commands/fleet-shown.ts";
 import { Dispatcher } from "../../src/fleet/dispatcher.ts";
 import { Groups } from "../../src/fleet/groups.ts";
 import { Hub } from "../../src/fleet/hub.ts";
@@ -60,10 +62,11 @@ describe("commands on a seat", function () {
       async () => (await run("status")).out.includes("It is accepting tasks.") || undefined,
       60,
     );
-    expect(await run("status")).to.deep.include({
-      code: 0,
-      out: "This machine is a fleet node of 127.0.0.1. It is accepting tasks.\n",
-    });
+    const status = await run("status");
+    expect(status.code).to.equal(0);
+    const examples = { "conun://192.168.0.10:8557/KEY": code, "192.168.0.10": "127.0.0.1" };
+    expectShown(stepOf("docs/operate/fleet.md", "conun-worker status"), status.out, examples);
+    expectShown(stepOf("docs/operate/fleet.md", "conun-worker fleet --code"), joinText(code), examples);
     expect((await run("why")).out)
       .to.match(/fleet node of 127\.0\.0\.1/)
       .and.not.match(/init|Blocking/);

@@ -1,7 +1,7 @@
 const KIB = 2 ** 10;
 const GIB = 2 ** 30;
 
-/** What the public port allows; docs/operate/public-fleet.md states them. A client is an IPv4 address or an IPv6 /64. */
+/** What the public port allows; docs/reference/fleets.md states them. A client is an IPv4 address or an IPv6 /64. */
 export const PORT_LIMITS = {
   /** Above the sum of the next three, so that none of them can use up another's room. */
   connections: 4096,
