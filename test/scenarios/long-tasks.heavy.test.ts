@@ -5,7 +5,7 @@ import { blocksOf } from "../lib/documents.ts";
 import { longTaskUser, QUICK, SHORTEST } from "../lib/long-tasks.ts";
 import { describeScenarios } from "../lib/scenario.ts";
 
-const WALK = blocksOf("docs/guides/long-tasks.md").find(({ info }) => info === "c")?.code as string;
+const WALK = blocksOf("docs/guides/long-tasks.md").find(({ info }) => info === "c file=walk.c")?.code as string;
 
 describeScenarios("long tasks", con("1"), (stage) => {
   const { file, json } = longTaskUser(stage);
