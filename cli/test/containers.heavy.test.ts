@@ -139,17 +139,16 @@ describe("container jobs in an honest pool", function () {
     expect((await map("--mount", "genomes")).stderr).to.include("2 workers have no mount genomes");
   });
 
-  it("runs the guide's SDK example on a large file, whose checked output `job get` also saves", async () => {
+  it("runs the manual's SDK example on a large file, whose checked output `job get` also saves", async () => {
     const content = randomBytes(11 * 2 ** 20);
     await writeFile(path("reads.fq"), content);
     await using sdk = await Conun.connect({
       network: await loadNetwork("local", { path: path("data", "local-network.json") }),
     });
-    const { code } = blocksOf("docs/guides/data.md").find(({ info }) => info === "ts files");
-    const given = { conun: sdk, image: image(), reads: path("reads.fq"), copy: path("copy.fq"), writeFile };
-    const job = await new Function(...Object.keys(given), `return (async () => { ${code}; return job; })()`)(
-      ...Object.values(given),
-    );
+    const { code } = blocksOf("docs/reference/containers.md").find(({ info }) => info === "ts files");
+    await writeFile(path("example.mts"), code);
+    const { copyInPool } = await import(path("example.mts"));
+    const job = await copyInPool(sdk, image(), path("reads.fq"), path("copy.fq"));
     expect(content.equals(await readFile(path("copy.fq")))).to.equal(true);
     expect(content.equals((await job.gather())[0].output)).to.equal(true);
     const { stdout, stderr } = await conun("job", "get", job.id, "--out", path("large"));

@@ -17,7 +17,7 @@ describeWithEngines("the training example", function () {
   this.timeout(3_600_000);
 
   it("is the script that the guide shows", () => {
-    const [{ code }] = blocksOf("docs/guides/training.md");
+    const { code } = blocksOf("docs/guides/training.md").find(({ info }) => info === "python torch");
     for (const part of code.split("    ...\n"))
       expect(readFileSync(at("examples/train/train.py"), "utf8")).to.contain(part);
   });
