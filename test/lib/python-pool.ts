@@ -14,7 +14,7 @@ const OPTIONS = 'pool="lab", native=True, allow_pickle=True';
 const EXECUTOR = `import conun, functools; ProcessPoolExecutor = functools.partial(conun.Executor, ${OPTIONS})`;
 const BACKEND = `import conun, joblib; joblib.parallel_config("conun", ${OPTIONS})`;
 
-/** The program with the one line changed, as the guide shows it. */
+/** The program with the guide's options, added to one line so that its line numbers stay. */
 const onPool = (source: string): string =>
   source.replace(
     /^(from concurrent\.futures import|from joblib import|import joblib)[\w, ]*/m,

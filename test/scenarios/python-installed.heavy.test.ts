@@ -8,7 +8,7 @@ describe("a native map that declares no packages", function () {
 
   it("runs the guide's example with the installed numpy, and prints its version", async () => {
     const [{ stdout, stderr }] = await python.examples("python native");
-    expect(stdout).to.match(/^\[2\.0, 3\.0\]/);
+    expect(stdout).to.equal("[2.0, 3.0]\n");
     expect(stderr).to.match(/^conun: packages, as installed here: numpy \d[\d.]+$/m);
     expect(stderr).to.not.include("results may differ");
   });

@@ -7,7 +7,7 @@ describe("the guide to the package for Python", function () {
 
   it("runs the manual's examples, a thousand inputs among them, and says the price before", async () => {
     const [dice, powers, futures, attached] = await python.examples("python run");
-    expect(dice?.stdout).to.match(/^35\n([1-6]\d\n){999}$/);
+    expect(dice?.stdout).to.equal("[35, 34, 31] 35.129\n");
     expect(dice?.stderr).to.match(/cost .*test tokens.*conun: job 0x/s);
     expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
     expect(futures?.stdout).to.equal("1024\n[1, 2, 6, 24]\ninvalid: x\n");

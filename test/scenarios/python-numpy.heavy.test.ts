@@ -3,6 +3,7 @@ import { unzipSync } from "fflate";
 import { normalized } from "../../sdk/src/node/requirements/declared.ts";
 import { PROVIDED } from "../../sdk/src/node/requirements/provided.ts";
 import { scienceFiles } from "../../sdk/src/node/scripts/science.ts";
+import { blocksOf } from "../lib/documents.ts";
 import { installedPython } from "../lib/python.ts";
 
 describe("the package for Python, on the engine with numpy", function () {
@@ -10,8 +11,10 @@ describe("the package for Python, on the engine with numpy", function () {
   const python = installedPython();
 
   it("runs the manual's example", async () => {
-    const [trends] = await python.examples("python run numpy");
-    expect(trends?.stdout).to.match(/Busan +-1\.0\nSeoul +2\.0/);
+    const page = "docs/guides/python-packages.md";
+    const [{ stdout }] = await python.examples("python file=trend.py", page);
+    const { code } = blocksOf(page).find(({ info }) => info === "console");
+    expect(`$ python trend.py\n${stdout}`).to.equal(code);
   });
 
   it("has the versions that requirements are resolved against", async () => {
