@@ -1,9 +1,12 @@
 // Short jobs that share one local network. The first run fetches a compiler and minimap2's sources, and builds them.
+import { execSync } from "node:child_process";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
+import { linesOf, matchOutput, type Step, stepsOf } from "../../test/guides/lib/transcript.ts";
+import { blocksOf } from "../../test/lib/documents.ts";
 import { picky } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, endOf, startDev } from "./lib/network.ts";
@@ -61,6 +64,17 @@ describe("jobs on one local network", function () {
     // The read covers bases 1,000 to 1,600; without base-level alignment its ends are those of the outer seeds.
     expect(Number(start)).to.be.within(1000, 1020);
     expect(Number(end)).to.be.within(1580, 1600);
+  });
+
+  it("the manual's example of minimap2 finds what its page shows", async () => {
+    const transcript = blocksOf("docs/guides/programs-by-name.md").find(({ info }) => info === "console");
+    const [map, cut] = stepsOf(transcript?.code ?? "") as [Step, Step];
+    const [, ...words] = map.command.replace("mapped", path("mapped")).split(" ");
+    const args = words.map((word) => (word.startsWith("examples/") ? at(word) : word));
+    const { code, stderr } = await endOf(network.start("src/main.ts", args));
+    expect(code, stderr).to.equal(0);
+    const printed = execSync(cut.command, { cwd: path(), encoding: "utf8" });
+    expect(matchOutput(cut.shown, linesOf(printed)), printed).not.to.equal(undefined);
   });
 
   it("retry posts only what failed, and its results take their places in folder and table", async () => {
