@@ -6,6 +6,7 @@ import { expect } from "chai";
 import { GATEWAY_PORT } from "../cli/src/commands/pay/defaults.ts";
 import { at } from "../scripts/lib/workspace.ts";
 import { createProgram as createWorkerProgram } from "../worker-node/src/commands/program.ts";
+import { linesOf, matchOutput } from "./guides/lib/transcript.ts";
 import { blocksOf, type CommandLine, commandLinesOf, DOCUMENTS } from "./lib/documents.ts";
 import { type Program, start } from "./lib/process.ts";
 
@@ -19,7 +20,9 @@ const USUAL_GATEWAY = `http://127.0.0.1:${GATEWAY_PORT}`;
 
 describe("code in the documents", function () {
   this.timeout(180_000);
-  const blocks = DOCUMENTS.flatMap(blocksOf).filter(({ info }) => info === "ts run");
+  const blocks = DOCUMENTS.flatMap(blocksOf)
+    .map((block, index, all) => ({ ...block, next: all[index + 1] }))
+    .filter(({ info }) => info === "ts run");
   let home: string;
   let network: Program;
   let gateway: string;
@@ -41,7 +44,7 @@ describe("code in the documents", function () {
     expect(blocks.map(({ file }) => file)).to.include.members(MUST_RUN);
   });
 
-  for (const { file, line, code } of blocks) {
+  for (const { file, line, code, next } of blocks) {
     it(`${file}:${line} runs against a local network`, async () => {
       const name = `${file.replaceAll("/", "-")}-${line}`;
       writeFileSync(join(SCRATCH, `${name}.ts`), code.replaceAll(USUAL_GATEWAY, gateway));
@@ -51,6 +54,9 @@ describe("code in the documents", function () {
       expect(program.out).to.match(code.includes(".map(") ? /^0 168$/m : /\n/);
       if (code.includes(USUAL_GATEWAY)) expect(program.out).to.match(/^168 primes, for 0\.\d+ \w+$/m);
       expect(program.out).not.to.include("false");
+      if (next?.info === "text output") {
+        expect(matchOutput(linesOf(next.code), linesOf(program.out)), program.out).not.to.equal(undefined);
+      }
     });
   }
 });

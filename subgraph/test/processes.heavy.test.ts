@@ -13,6 +13,8 @@ import { promisify } from "node:util";
 import { conunPaths, loadNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import { Loopback } from "../../sdk/test/history/loopback.ts";
+import { type Step, stepsOf } from "../../test/guides/lib/transcript.ts";
+import { blocksOf } from "../../test/lib/documents.ts";
 import { until } from "../../test/lib/until.ts";
 import { ask } from "../node/ask.ts";
 import { startGraphNode } from "../node/graph-node.ts";
@@ -78,7 +80,7 @@ else
 
     describe("beside a local network", () => {
       let child: ChildProcess | undefined;
-      let network: { readonly rpc: string; readonly owners: readonly string[] };
+      let network: { readonly rpc: string; readonly subgraph: string; readonly owners: readonly string[] };
       const estimate = (...args: string[]) =>
         told("../../cli/src/main.ts", "job", "estimate", path(PRIMES), "--lines", join(folder, "lines"), ...args);
 
@@ -109,6 +111,19 @@ else
         const earnings = JSON.parse(await told("../../worker-node/src/main.ts", "earnings", "--owner", owner, ...json));
         expect([earnings.source, earnings.prices.source]).to.deep.equal(["subgraph", "subgraph"]);
         expect(earnings.total.batches).to.equal(1);
+      });
+
+      it("answers the request of the manual's example as its page shows", async () => {
+        const transcript = blocksOf("docs/guides/subgraph.md").find(({ info }) => info === "console");
+        const { command, shown } = stepsOf(transcript?.code ?? "").at(-1) as Step;
+        const curl = command.replace("http://127.0.0.1:8000", new URL(network.subgraph).origin);
+        expect(curl).to.include(`${network.subgraph} `);
+        let printed = "";
+        const isShown = async (): Promise<boolean> => {
+          printed = (await promisify(execFile)("sh", ["-c", curl])).stdout;
+          return printed.trim() === shown.join();
+        };
+        await until("the subgraph gives the page's answer", isShown, { context: () => printed });
       });
 
       it("leaves `conun job estimate` its estimate where nobody tells prices, and it is said why", async () => {

@@ -1,20 +1,12 @@
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { expect } from "chai";
 import { writeEntryPoints } from "../../scripts/bundle/installation.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { linesOf, matchOutput, type Step, stepsOf } from "../guides/lib/transcript.ts";
 import { blocksOf } from "../lib/documents.ts";
 import { EVERY_ENTRY, installedPackages } from "../lib/installed-packages.ts";
-
-const HARDHAT_CONFIG = `
-import { createRequire } from "node:module";
-import hardhatEthers from "@nomicfoundation/hardhat-ethers";
-import nodeTests from "@nomicfoundation/hardhat-node-test-runner";
-import { defineConfig } from "hardhat/config";
-
-const path = createRequire(import.meta.url).resolve("solc/soljson.js");
-export default defineConfig({ plugins: [hardhatEthers, nodeTests], solidity: { version: "0.8.37", path } });
-`;
 
 /** Posts a job to the local network, on whatever Node the user has. */
 const REQUESTER = `
@@ -100,9 +92,11 @@ describe("packages, installed by npm outside of the checkout", function () {
   });
 
   it("a Hardhat project tests its own contract against the market, as docs/guides/solidity.md shows", async () => {
-    write("hardhat.config.ts", HARDHAT_CONFIG);
+    write("hardhat.config.ts", codeOf("ts", "defineConfig"));
     write("contracts/Renderer.sol", codeOf("solidity", "contract Renderer"));
     write("test/renderer.ts", codeOf("ts", "createTestMarket"));
-    expect(await command("npx hardhat test", onOurNode())).to.match(/\b1 passing/);
+    const [{ command: line, shown }] = stepsOf(codeOf("console", "1 passing")) as [Step];
+    const printed = await command(line, onOurNode());
+    expect(matchOutput(shown, linesOf(stripVTControlCharacters(printed))), printed).not.to.equal(undefined);
   });
 });
