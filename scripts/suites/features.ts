@@ -12,7 +12,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "start/first-job": [`geth:${scenario("defaults")}`, "test/guides/local.heavy.test.ts"],
   "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
-  "start/lab": [scenario("lab")],
+  "start/lab": [scenario("lab"), "test/guides/lab.heavy.test.ts"],
   // Joining on the page and updating are the same on Linux. Wine runs outside CI, in `test:windows`.
   "start/windows": [scenario("lab"), "scripts/test/release.heavy.test.ts"],
   "concepts/determinism": ["vm/test/browsers.test.ts"],
@@ -63,6 +63,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
   "operate/deployment": ["test/contracts/public-deployment.heavy.test.ts"],
   "operate/desktop": [browser("worker-page")],
+  "operate/earlier-results": ["test/released/lab.heavy.test.ts"],
   "operate/earnings": ["worker-node/test/cli.test.ts"],
   "operate/fleet": ["worker-node/test/fleet/fleet.test.ts", "worker-node/test/commands/seat.test.ts"],
   "operate/home": ["worker-node/test/idle/worker.test.ts"],
