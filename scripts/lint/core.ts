@@ -1,37 +1,23 @@
-// The core imports no extension, no front end and no composition root.
+// The core imports no extension, no front end and no composition root but the SDK's.
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { sep } from "node:path";
 import { at, ROOT } from "../lib/workspace.ts";
 import { Origins, type Read } from "./origins.ts";
-import { CORE_FOLDERS, NAMED_PLACES, partOf } from "./parts.ts";
-import { REMAINING_IMPORTS } from "./remaining-imports.ts";
+import { CORE_FOLDERS, NAMED_PLACES, partOf, SDK_ROOTS } from "./parts.ts";
+
+const GUIDE = "docs/contributing/architecture.md";
 
 /** For each core file, the files outside the core that it imports. */
 type Imports = Readonly<Record<string, readonly string[]>>;
 
 export function outwardImports(files: readonly string[], read: Read): Imports {
   const origins = new Origins(read);
-  const outward = (file: string): string[] => origins.of(file).filter((target) => partOf(target) !== "core");
+  const isAllowed = (file: string, target: string): boolean =>
+    partOf(target) === "core" || (file.startsWith("sdk/") && target.startsWith(SDK_ROOTS));
+  const outward = (file: string): string[] => origins.of(file).filter((target) => !isAllowed(file, target));
   const core = files.filter((file) => partOf(file) === "core" && !origins.isEntryPoint(file));
   return Object.fromEntries(core.map((file) => [file, outward(file).sort()]).filter(([, found]) => found?.length));
 }
-
-/** The imports of the first list that the second one lacks. */
-const without = (some: Imports, others: Imports): [file: string, target: string][] =>
-  Object.entries(some).flatMap(([file, targets]) =>
-    targets.filter((target) => !others[file]?.includes(target)).map((target): [string, string] => [file, target]),
-  );
-
-/** New imports out of the core, and entries of the list that are no longer needed. */
-export const boundaryProblems = (found: Imports, remaining: Imports): string[] => [
-  ...without(found, remaining).map(
-    ([file, target]) =>
-      `${file} is core, and imports ${target} (${partOf(target)}): see docs/contributing/architecture.md`,
-  ),
-  ...without(remaining, found).map(
-    ([file, target]) => `${file} no longer imports ${target}: remove it from scripts/lint/remaining-imports.ts`,
-  ),
-];
 
 export const coreSources = (): string[] =>
   globSync(
@@ -46,6 +32,8 @@ export function coreProblems(): string[] {
   const missing = [...NAMED_PLACES.keys()].filter((place) => !existsSync(at(place)));
   return [
     ...missing.map((place) => `${place} does not exist: remove it from scripts/lint/parts.ts`),
-    ...boundaryProblems(outwardImports(coreSources(), read), REMAINING_IMPORTS),
+    ...Object.entries(outwardImports(coreSources(), read)).flatMap(([file, targets]) =>
+      targets.map((target) => `${file} is core, and imports ${target} (${partOf(target)}): see ${GUIDE}`),
+    ),
   ];
 }

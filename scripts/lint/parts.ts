@@ -28,20 +28,23 @@ const EXTENSIONS = {
     "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts"],
     "sdk/src/requester": [
       "streams",
-      "pools/streamed-results.ts",
       "results/trusted-lab.ts",
       "settle/administrator-stop.ts",
+      "settle/await-claims.ts",
       "track/leases.ts",
       "track/receive.ts",
-      "verify/streamed-batches.ts",
     ],
     "worker-node/src/services": ["leases", "streams", "directory-watch.ts", "job-users.ts", "member-watch.ts"],
     "storage-node/src": ["funding", "group", "mailbox"],
   },
   containers: {
     "sdk/src/node": ["containers", "files", "images", "local-containers.ts"],
-    "sdk/src/runtimes": ["cuda.ts", "missing-network.ts"],
-    "worker-node/src": ["services/checkpoints", "store/image-blocks.ts", "strategy/container-policy.ts"],
+    "worker-node/src": [
+      "services/checkpoints",
+      "services/work/output-files.ts",
+      "store/image-blocks.ts",
+      "strategy/container-policy.ts",
+    ],
     "worker-node/src/runtime": ["containers.ts", "gpu-watch.ts", "mount-watch.ts"],
   },
   fleets: {
@@ -51,9 +54,10 @@ const EXTENSIONS = {
   },
 } satisfies Record<string, Places>;
 
-/** The worker's commands, page, metrics and alerts. Like `cli/` and `app/`, they present every part. */
+/** The worker's commands, page, installer, metrics and alerts. Like `cli/` and `app/`, they present every part. */
 const FRONT_ENDS: Places = {
   "worker-node/src": ["alerts", "cli", "commands", "doctor", "earnings", "monitor", "page", "simulate", "lab-log.ts"],
+  "worker-node/src/installation": ["service", "update", "windows"],
 };
 
 /** They put a deployment, a requester, a worker or a storage service together from the core and the extensions. */
@@ -63,8 +67,12 @@ const ROOTS: Places = {
   "worker-node/src": ["main.ts", "run.ts", "node.ts", "worker.ts", "composition.ts"],
   "worker-node/src/runtime": ["computing.ts"],
   "worker-node/src/store": ["open-keeper.ts"],
-  "storage-node/src": ["service.ts", "http-app.ts", "http-server.ts"],
+  "storage-node/src": ["service.ts", "http-app.ts", "http-options.ts", "http-server.ts"],
+  "sdk/src/extensions": ["client.ts", "history.ts", "requester.ts", "rpc.ts", "run.ts"],
 };
+
+/** The SDK's functions take only a client, so its core fetches the extensions from the roots in this folder. */
+export const SDK_ROOTS = "sdk/src/extensions/";
 
 export type Part = "core" | keyof typeof EXTENSIONS | "front ends" | "composition roots";
 

@@ -2,8 +2,8 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { requireGo } from "../../network-node/src/engines/install.ts";
-import { findMicromamba } from "../../sdk/src/node/images/micromamba.ts";
 import { folderOnce } from "../../sdk/src/node/packages/folders.ts";
+import { findMicromamba } from "../../sdk/src/node/packages/micromamba.ts";
 import { mustRun } from "../lib/run.ts";
 
 const FETCHED_GO = "1.26";

@@ -3,11 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
-import { boundaryProblems, coreSources, outwardImports } from "../lint/core.ts";
+import { coreSources, outwardImports } from "../lint/core.ts";
 import { cyclesIn } from "../lint/cycles.ts";
 import { upwardImports } from "../lint/layers.ts";
 import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
-import { REMAINING_IMPORTS } from "../lint/remaining-imports.ts";
 import { remembered } from "../lint/remembered.ts";
 
 describe("lint: packages", () => {
@@ -148,14 +147,10 @@ describe("lint: the core", () => {
     }
   });
 
-  it("allows only the listed imports, and has the list shrink", () => {
-    const listed = { "sdk/src/a.ts": ["sdk/src/pay/x.ts"] };
-    expect(boundaryProblems(listed, listed)).to.deep.equal([]);
-    const more = { "sdk/src/a.ts": ["sdk/src/pay/x.ts", "sdk/src/pay/y.ts"] };
-    expect(boundaryProblems(more, listed).join()).to.match(/^sdk.src.a.ts is core, and imports .*y.ts \(payments\)/);
-    expect(boundaryProblems({}, listed).join()).to.include("no longer imports sdk/src/pay/x.ts");
-    // Lower this number with the list.
-    expect(Object.values(REMAINING_IMPORTS).flat()).to.have.length(57);
+  it("lets only the SDK's core fetch extensions from the SDK's roots", () => {
+    expect(outward("sdk/src/new.ts", 'import "./extensions/requester.ts";')).to.deep.equal([]);
+    expect(outward("sdk/src/new.ts", 'import "./node/conun.ts";')).to.deep.equal(["sdk/src/node/conun.ts"]);
+    expect(outward(WORKER, 'import "../../../sdk/src/extensions/client.ts";')).to.have.length(1);
   });
 });
 

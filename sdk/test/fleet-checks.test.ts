@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
-import { pseudonymOf } from "../src/fleets/node-label.ts";
+import { pseudonymOf } from "../src/protocol/node-label.ts";
 import { assuranceOf } from "../src/requester/verify/assurance.ts";
 import { ownerOf, SimulatedJob } from "./support/simulated-job.ts";
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import "../../test/lib/seed.ts";
-import { encodeNodeLabel, MAX_LABEL_LENGTH, nodesIn, pseudonymOf, withNodeLabel } from "../src/fleets/node-label.ts";
+import { encodeNodeLabel, MAX_LABEL_LENGTH, nodesIn, pseudonymOf, withNodeLabel } from "../src/protocol/node-label.ts";
 import { MAX_URI_LENGTH, parseManifestUri } from "../src/storage/manifest-uri.ts";
 
 const CID = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";

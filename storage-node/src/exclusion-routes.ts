@@ -2,13 +2,14 @@ import { EXCLUSION_LIMITS, exclusionsSchema, isListOf, type ListOwner } from "@c
 import { storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import { type Call, parseBody, readBody } from "./http-call.ts";
+import { optionsOf } from "./http-options.ts";
 
 const OWNER = /^([1-9]\d{0,14})\/(0x[0-9a-f]{40})$/;
 
 /** `GET /v0/exclusions/CHAIN/COORDINATOR`. Readers verify the signature again. */
 export function sendExclusionList(c: Call): Response {
   c.header("cache-control", "no-store");
-  const json = c.env.exclusions.find(ownerOf(c));
+  const json = optionsOf(c).exclusions.find(ownerOf(c));
   if (json === undefined) throw storageError("STORAGE_NOT_FOUND", "This coordinator has sent no list of exclusions.");
   return c.body(json, 200, { "content-type": "application/json" });
 }
@@ -21,7 +22,7 @@ export async function takeExclusionList(c: Call): Promise<Response> {
     const message = "The list of exclusions is not signed by the account in its path.";
     throw storageError("STORAGE_DENIED", message, undefined, "Sign it with the key of the coordinator's operator.");
   }
-  await c.env.exclusions.keep(owner, list, c.env.client);
+  await optionsOf(c).exclusions.keep(owner, list, c.env.client);
   return c.body(null, 204);
 }
 

@@ -9,17 +9,17 @@ import {
   freeHolds,
   isByClaim,
   listHolds,
-  listReleases,
   requireClaim,
   takeBlocks,
   takeHold,
 } from "./files/routes.ts";
 import { BusyError } from "./gate.ts";
-import { answerMember, sendOwnBlock } from "./group/routes.ts";
+import { answerMember, listReleases, sendOwnBlock } from "./group/routes.ts";
 import { describeHeartbeats, describeLoads, exchangeAnnouncements, takeHeartbeat } from "./heartbeat-routes.ts";
 import { announceHolder, Holders } from "./holders.ts";
 import { type Env, wantsOnlyCached } from "./http-call.ts";
 import { admit, isLoopback, REQUESTS } from "./http-limits.ts";
+import { optionsOf } from "./http-options.ts";
 import {
   describeObject,
   pinObject,
@@ -159,8 +159,8 @@ const cors: MiddlewareHandler<Env> = async (c, next) => {
 };
 
 /** Pages of this machine, and of a group's members, may write without a token; others may only read. */
-function isOwnPage(origin: string, { env }: Context<Env>): boolean {
-  return LOCAL_ORIGIN.test(origin) || env.group?.servesOrigin(origin) === true;
+function isOwnPage(origin: string, c: Context<Env>): boolean {
+  return LOCAL_ORIGIN.test(origin) || optionsOf(c).group?.servesOrigin(origin) === true;
 }
 
 /** Only for those who may store. */
@@ -181,8 +181,8 @@ const writerOrWorker: MiddlewareHandler<Env> = (c, next) =>
   isByClaim(c) ? requireClaim(c).then(next) : writer(c, next);
 
 /** A service that its group has left behind takes nothing. */
-const member: MiddlewareHandler<Env> = ({ env }, next) => {
-  env.group?.requireMember();
+const member: MiddlewareHandler<Env> = (c, next) => {
+  optionsOf(c).group?.requireMember();
   return next();
 };
 

@@ -14,18 +14,17 @@ import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";
 import type { AnnouncementBook } from "./announcement-book.ts";
-import type { ExclusionLists } from "./exclusion-lists.ts";
-import type { Group } from "./group/group.ts";
+import type { LeaseHolders, ServiceGroup } from "./group-interface.ts";
 import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { LoadBook } from "./load-book.ts";
 import type { LogBook } from "./log-book.ts";
-import type { Mailboxes } from "./mailbox/mailboxes.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 import type { Relay } from "./relay.ts";
 
-export interface HttpServerOptions {
+/** What the core's routes work with. */
+export interface RouteParts {
   readonly node: HeliaStorage;
   readonly host: string;
   readonly port: number;
@@ -41,17 +40,16 @@ export interface HttpServerOptions {
   readonly heartbeats: HeartbeatBook;
   readonly loads: LoadBook;
   readonly announcements: AnnouncementBook;
-  readonly exclusions: ExclusionLists;
   /** Undefined where the service cannot ask the chain who may write logs. */
   readonly logs: { readonly book: LogBook; readonly lookup: AssignmentLookup } | undefined;
   /** Undefined where the service cannot ask the chain who may lease. */
-  readonly mailboxes: Mailboxes | undefined;
+  readonly mailboxes: LeaseHolders | undefined;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
   /** Undefined where the service drives no long runs. */
   readonly relay: Relay | undefined;
   /** Undefined where the service stands alone. */
-  readonly group: Group | undefined;
+  readonly group: ServiceGroup | undefined;
   /** Called for the status, with what the node says. */
   readonly status: () => NodeStatus & Readonly<Record<string, unknown>>;
 }
@@ -62,7 +60,7 @@ const MAX_JSON_BYTES = 16_384;
 
 /** What every route is given. `signal` fires when the response has been sent, or the client has gone. */
 export interface Env {
-  Bindings: HttpBindings & HttpServerOptions & { readonly client: string; readonly signal: AbortSignal };
+  Bindings: HttpBindings & RouteParts & { readonly client: string; readonly signal: AbortSignal };
 }
 
 /** One request. Its parameter `rest` is what follows the route's prefix. */

@@ -4,8 +4,9 @@ import type { AddressInfo } from "node:net";
 import { storageError } from "@conun/sdk/storage/parts";
 import { getRequestListener, type HttpBindings } from "@hono/node-server";
 import { createApp } from "./http-app.ts";
-import { type HttpServerOptions, REQUEST_TIMEOUT } from "./http-call.ts";
+import { REQUEST_TIMEOUT } from "./http-call.ts";
 import { clientOf, limitConnections, watchRequest } from "./http-limits.ts";
+import type { HttpServerOptions } from "./http-options.ts";
 
 /** Starts the HTTP side of a storage service; see `docs/reference/storage.md` for the requests. */
 export async function startHttpServer(options: HttpServerOptions): Promise<Server> {

@@ -2,31 +2,10 @@ import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
-import { HOLD_TABLES, HoldTable } from "./files/hold-table.ts";
-import { FUNDING_TABLES } from "./funding/tables.ts";
-import { INVENTORY_TABLES } from "./group/tables.ts";
-import { JOB_TABLES, JobBook } from "./job-book.ts";
-import { RECEIPT_TABLES, ReceiptBook } from "./receipt-book.ts";
-
-/** What each version of the database added; their number is in SQLite's user_version. */
-const SCHEMA: readonly string[] = [
-  `
-  CREATE TABLE entries (key TEXT PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;
-  CREATE TABLE blocks (hash TEXT PRIMARY KEY, size INTEGER NOT NULL, added INTEGER NOT NULL) WITHOUT ROWID;
-  CREATE TABLE pins (cid TEXT PRIMARY KEY, size INTEGER NOT NULL, until INTEGER) WITHOUT ROWID;
-  CREATE TABLE pinned (cid TEXT NOT NULL, hash TEXT NOT NULL, PRIMARY KEY (cid, hash)) WITHOUT ROWID;
-  CREATE INDEX pinned_hash ON pinned (hash);
-`,
-  JOB_TABLES,
-  RECEIPT_TABLES,
-  `
-  CREATE INDEX pins_until ON pins (until) WHERE until IS NOT NULL;
-  CREATE INDEX blocks_added ON blocks (added);
-  ${INVENTORY_TABLES}`,
-  "CREATE TABLE surcharges (cid TEXT PRIMARY KEY, bytes INTEGER NOT NULL) WITHOUT ROWID;",
-  HOLD_TABLES,
-  FUNDING_TABLES,
-];
+import { HoldTable } from "./files/hold-table.ts";
+import { JobBook } from "./job-book.ts";
+import { SCHEMA } from "./ledger-schema.ts";
+import { ReceiptBook } from "./receipt-book.ts";
 
 /** About what the database needs to record that a pin holds a block. */
 const PINNED_ROW_BYTES = 256;

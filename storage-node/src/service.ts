@@ -17,7 +17,7 @@ import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
 import { HeartbeatBook } from "./heartbeat-book.ts";
 import { HeliaStorage } from "./helia-storage.ts";
-import type { HttpServerOptions } from "./http-call.ts";
+import type { HttpServerOptions } from "./http-options.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";

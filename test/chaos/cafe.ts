@@ -3,7 +3,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Conun, con } from "@conun/sdk";
-import type { SeatStatus } from "../../worker-node/src/fleet/status.ts";
+import type { SeatStatus } from "../../worker-node/src/services/status/extension-status.ts";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { Market } from "../lib/market.ts";
 import { until } from "../lib/until.ts";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { hostEnvironment } from "../../sdk/src/node/images/conda-install.ts";
+import { hostEnvironment } from "../../sdk/src/node/packages/conda-environment.ts";
 import { runTool } from "../../sdk/src/node/packages/tools.ts";
 import { until } from "./until.ts";
 

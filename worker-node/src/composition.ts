@@ -116,6 +116,7 @@ import { LateClaims } from "./services/work/late-claims.ts";
 import { LivenessWatch } from "./services/work/liveness-watch.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
+import { withOutputFiles } from "./services/work/output-files.ts";
 import { PossibleRunners } from "./services/work/possible-runners.ts";
 import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
@@ -319,7 +320,10 @@ export function compose({
   const leases: Leases = new Leases({ ...shared, checkpoints, isStopping });
   const pseudonyms = publicFleet && openPseudonyms(shared, operator, publicFleet);
   const labels = pseudonyms?.labels;
-  const runner = new BatchRunner({ ...shared, checkpoints, doubts, labels, leases, preparer, taskLogs });
+  const runner = new BatchRunner({
+    ...{ ...shared, checkpoints, doubts, labels, leases, preparer, taskLogs },
+    withOutputFiles: (task, draft) => withOutputFiles(task, draft, shared),
+  });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });

@@ -1,6 +1,4 @@
 /** The JSON-RPC method by which a machine takes a place of an invitation. */
 export const JOIN_METHOD = "conun_join";
-/** The JSON-RPC method by which a validator says what percentage of its cheap allowance for chain growth is used. */
-export const LOAD_METHOD = "conun_load";
 /** The JSON-RPC method by which a user without the requester's key, or the administrator, stops jobs. */
 export const STOP_METHOD = "conun_stop";

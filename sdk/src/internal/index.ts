@@ -3,8 +3,7 @@
 
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
 export { DEFAULT_TERMS, POOL_TERMS } from "../access/default-terms.ts";
-export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
-export { LOAD_METHOD } from "../access/methods.ts";
+export { MAX_MACHINES } from "../access/limits.ts";
 export { backoffDelay } from "../backoff.ts";
 export { chainLag } from "../client/head.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
@@ -19,6 +18,7 @@ export { outageLimit } from "../outages/limit.ts";
 export { waitingText } from "../outages/log.ts";
 export { type RetryOptions, throughOutage } from "../outages/retry.ts";
 export { max, min, sum, totalSteps } from "../protocol/amounts.ts";
+export { LOAD_METHOD, STORAGE_TIP } from "../protocol/own-chain.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { isBatchOver } from "../protocol/state.ts";
 export { threadHoursFigure, threadHoursOf, threadHoursText } from "../protocol/thread-hours.ts";

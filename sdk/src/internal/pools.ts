@@ -50,7 +50,6 @@ export {
   sendExclusions,
   signExclusions,
 } from "../fleets/exclusion-list.ts";
-export { encodeNodeLabel, nodesIn, pseudonymOf, withNodeLabel } from "../fleets/node-label.ts";
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
   LOG_MESSAGE,
@@ -67,12 +66,10 @@ export { ChannelLink } from "../mailbox/channel-link.ts";
 export {
   CHANNEL_LIMITS,
   type ChannelReport,
-  channelOf,
   type DirectResult,
   type Order,
   type Orders,
   ordersSchema,
-  type SealedTask,
   sealedTasksIn,
 } from "../mailbox/channel-protocol.ts";
 export {
@@ -106,13 +103,14 @@ export {
 export { trustedPoolIn } from "../mailbox/trust.ts";
 export type { EscrowEvent, EscrowRange } from "../members/escrows.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
+export { encodeNodeLabel, nodesIn, pseudonymOf, withNodeLabel } from "../protocol/node-label.ts";
 export { postRetry } from "../requester/children/retry.ts";
 export { continuesJob } from "../requester/children/retry-link.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
 export { fetchRoom } from "../requester/submit/room.ts";
-export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
+export { channelOf, type SealedTask, streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
 export type { MemberNotice } from "../rpc/pool.ts";
 export { isInvitationRefused } from "../rpc/refusals.ts";
 export type { CheckpointRequest, CheckpointStore, LocalCheckpoint } from "../runtimes/checkpoint-store.ts";

@@ -1,8 +1,8 @@
 /** What the requester of a task stream and its workers tell each other: docs/design/streams.md. */
-import { id as hashText } from "ethers";
+
 import * as z from "zod/mini";
 import type { JobSpec } from "../protocol/market.ts";
-import { streamOfSalt } from "../requester/track/stream-link.ts";
+import { channelOf, type SealedTask } from "../requester/track/stream-link.ts";
 
 export const CHANNEL_LIMITS = {
   /** Characters of the inputs or the results in one message, in base64. A larger one goes through storage. */
@@ -77,18 +77,6 @@ export const channelReportSchema: z.ZodMiniType<ChannelReport> = z.object({
   pending: z.array(count),
   results: z.array(z.object({ task: count, bundle: z.optional(z.string()) })),
 });
-
-/** The channel that a job announces. It covers the requester, so no other account can announce it. */
-export function channelOf({ requester, salt }: Pick<JobSpec, "requester" | "salt">): string | undefined {
-  const { id, channel } = streamOfSalt(salt) ?? {};
-  return channel && hashText(`CONUN channel 1 ${requester.toLowerCase()} ${id} ${channel}`);
-}
-
-export interface SealedTask {
-  readonly task: number;
-  /** The operator that has it, or the beginning of that address, in lower case. */
-  readonly holder: string;
-}
 
 const HOLDER_LENGTH = 12;
 const SEAL = /^Sealed tasks:( 0x[0-9a-f]{10}=\d{1,10})+$/;

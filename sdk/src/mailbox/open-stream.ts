@@ -1,6 +1,6 @@
 import type { JobSpec } from "../protocol/market.ts";
+import { channelOf } from "../requester/track/stream-link.ts";
 import { isListening } from "./channel-link.ts";
-import { channelOf } from "./channel-protocol.ts";
 
 /** A stream has a channel for each of its programs, and runs only a few at once. */
 const NEWEST_CHANNELS = 4;

@@ -1,7 +1,8 @@
 import { membersAbi } from "@conun/contracts";
 import { AbiCoder, FunctionFragment, getBytes, type ParamType } from "ethers";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import type { RpcPayload } from "../rpc/transport.ts";
-import { type NetworkMember, reachableMembers } from "./list.ts";
+import { reachableMembers } from "./list.ts";
 
 const VIEW = FunctionFragment.from(membersAbi.find((item) => "name" in item && item.name === "members"));
 /** Texts are read as bytes: one member's that is no UTF-8 would hide all others. */

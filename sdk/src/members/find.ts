@@ -1,10 +1,11 @@
 import type { Deployment } from "@conun/contracts";
 import { failure } from "../errors/failure.ts";
 import { extendInvitation, secretFor, usableWith, useInvitation, withdrawInvitation } from "../http/invitations.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import type { MemberNotice } from "../rpc/pool.ts";
 import { isInvitationRefused } from "../rpc/refusals.ts";
-import { memberUrl, type NetworkMember, servicesOf } from "./list.ts";
+import { memberUrl, servicesOf } from "./list.ts";
 import { type Description, describe, isPublicChain } from "./report.ts";
 import { type Report, survey, WAIT_MS } from "./survey.ts";
 import { followUpgrades } from "./upgrades.ts";

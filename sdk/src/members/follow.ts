@@ -1,10 +1,11 @@
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { extendInvitation, secretFor, usableWith, withdrawInvitation } from "../http/invitations.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import { MemberPool } from "../rpc/members/pool.ts";
 import { membersIn, membersQuestion } from "./contract.ts";
-import { type NetworkMember, servicesOf } from "./list.ts";
+import { servicesOf } from "./list.ts";
 import { describe } from "./report.ts";
 import { WAIT_MS } from "./survey.ts";
 

@@ -1,15 +1,5 @@
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import type { Address } from "../protocol/primitives.ts";
-
-/** A member of a network of one's own, as it has published itself. */
-export interface NetworkMember {
-  readonly account: Address;
-  /** A stranger's text, without anything that a terminal would obey. */
-  readonly name: string;
-  /** Two capital letters; empty where it has published something else. */
-  readonly country: string;
-  /** Where people reach it, without a slash at the end. */
-  readonly url: string;
-}
 
 const LONGEST = { name: 64, url: 256 } as const;
 /** As in `Members`. */

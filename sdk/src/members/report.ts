@@ -1,12 +1,13 @@
 import { type Deployment, decodeUpgrade, deploymentOf, parseDeployment, type Upgrade } from "@conun/contracts";
 import { Network } from "ethers";
 import { fetchWithCredentials } from "../credentials.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import { TEST_CHAINS } from "../protocol/rates.ts";
 import { postJson } from "../rpc/post.ts";
 import { refusalIn } from "../rpc/refusals.ts";
 import { parseAnswer } from "../rpc/transport.ts";
 import { membersIn, membersQuestion } from "./contract.ts";
-import { type NetworkMember, reachableMembers } from "./list.ts";
+import { reachableMembers } from "./list.ts";
 
 /** What a member's `networks.json` says. */
 export interface Description {

@@ -1,6 +1,7 @@
 import { fetchWithCredentials } from "../credentials.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import { sameAddress } from "../protocol/primitives.ts";
-import { type NetworkMember, plainText } from "./list.ts";
+import { plainText } from "./list.ts";
 import { textOf } from "./report.ts";
 
 /** How a member is, by its own word. */

@@ -1,8 +1,8 @@
 import type { Deployment, Upgrade } from "@conun/contracts";
 import { failure } from "../errors/failure.ts";
 import { PIN_MISMATCH } from "../http/pin-mismatch.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import { isInvitationRefused } from "../rpc/refusals.ts";
-import type { NetworkMember } from "./list.ts";
 import { describe, listOf } from "./report.ts";
 
 /** What one address says of a network. */

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
 import { z } from "zod/mini";
 import { failure } from "../errors/failure.ts";
-import type { NetworkMember } from "../members/list.ts";
+import type { NetworkMember } from "../protocol/own-chain.ts";
 import type { NetworkMoney } from "../protocol/rates.ts";
 import { decodeText } from "../scripts/text.ts";
 import { writePrivate } from "./atomic.ts";

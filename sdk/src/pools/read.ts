@@ -1,9 +1,9 @@
 import type { Client } from "../client/client.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
 import { failure } from "../errors/failure.ts";
+import { networkPoolOf } from "../extensions/client.ts";
 import { type Address, address, NOBODY, sameAddress } from "../protocol/primitives.ts";
 import { getPoolsContract } from "./contract.ts";
-import type { getNetworkPool } from "./network-pool.ts";
 import { type PoolReference, parsePoolReference, splitManager } from "./reference.ts";
 
 /** A named group of stake owners. Only their workers can claim a job that names the pool. */
@@ -44,10 +44,6 @@ async function readPools(client: Client, first: number, count: number, options: 
   const pools = await readContract(client, await getPoolsContract(client, options), "list", { first, count }, options);
   return pools.map((pool) => ({ ...pool, nextManager: pool.nextManager === NOBODY ? undefined : pool.nextManager }));
 }
-
-/** A closed network's own pool. Its reader is loaded on demand. */
-export const networkPoolOf: typeof getNetworkPool = async (client, signal) =>
-  client.deployment.members && (await import("./network-pool.ts")).getNetworkPool(client, signal);
 
 /** The number of a pool. A name is one of the manager's pools, or else the network's own; a plain number is not looked up. */
 export async function poolId(client: Client, parameters: PoolParameters): Promise<number> {

@@ -1,12 +1,12 @@
 // Encrypts a job before it is stored.
+
 import { concat, type Hex, inputRegion, toHex } from "@conun/vm";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
-import { formerOwnersOf } from "../pools/network-pool.ts";
+import { lab } from "../extensions/requester.ts";
 import { getPoolWorkers, type PoolWorker } from "../pools/workers.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import type { ProgramId } from "../protocol/primitives.ts";
-import { readNames } from "../status/names.ts";
 import type { PublishedTask } from "../storage/publish/regions.ts";
 import { type AccountKey, stableAccountKeyOf } from "./account-key.ts";
 import { encryptBlob } from "./blobs.ts";
@@ -33,14 +33,14 @@ export interface ProgramCode {
  */
 export async function getJobReaders(client: Client, pool: number, signal?: AbortSignal): Promise<JobReader[]> {
   const readers: JobReader[] = [];
-  const former = await formerOwnersOf(client, pool, signal);
+  const former = await lab.formerOwners(client, pool, signal);
   for (const { owner, operator, profile } of await getPoolWorkers(client, { pool, signal })) {
     if (former.includes(owner.toLowerCase())) continue;
     const { publicKey } = profile;
     if (publicKey !== undefined && (await isPublicKey(publicKey))) readers.push({ owner, operator, publicKey });
   }
   if (readers.length === 0) {
-    const name = (await readNames(client, signal)).pool(pool);
+    const name = (await lab.names(client, signal)).pool(pool);
     throw failure("POOL_UNFIT", `No worker of pool ${name} has published a key, so none could read a private job.`, {
       hint: "Start an up-to-date worker of one of its members. It publishes its key once it has joined the pool.",
     });

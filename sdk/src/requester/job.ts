@@ -24,8 +24,8 @@ import type { TriedTask } from "./local/measure.ts";
 import type { Replay } from "./local/replay.ts";
 import type { LogEntry, LogOptions } from "./logs/types.ts";
 import type { JobEngine } from "./loop/engine.ts";
-import type { CloseOptions } from "./settle/await-claims.ts";
 import type { ClaimOptions } from "./settle/claims.ts";
+import type { CloseOptions } from "./settle/close-options.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import type { JobGuard } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
@@ -92,14 +92,14 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
-    const watchLeases = async () => (await import("./on-demand.ts")).watchLeases(client);
+    const watchLeases = async () => (await import("./on-demand.ts")).lab.watchLeases(client);
     this.#tracker = new JobTracker(client, posted, watchLeases, async (options) => {
       const mayBeStopped = this.#data.isRequester && hasMembers(client.deployment);
       if (!trial && !mayBeStopped) return;
-      const { answeringDuring, cancelIfStopped } = await import("./on-demand.ts");
+      const { answeringDuring, lab } = await import("./on-demand.ts");
       await answeringDuring(client, options, async () => {
         await trial?.throwIfRefused(async (...asked) => (await this.#engine()).reader.batch(...asked));
-        if (mayBeStopped) await cancelIfStopped(this, () => this.cancel({ now: true }));
+        if (mayBeStopped) await lab.cancelIfStopped(this, () => this.cancel({ now: true }));
       });
     });
     this.#data = new JobData(client, storages, posted, async (...task) => {

@@ -3,6 +3,7 @@
  * without it, and many small files would take more room than one.
  */
 
+export { fetchExcludedNodes, lab } from "../extensions/requester.ts";
 export { Reposts } from "./children/repost/reposts.ts";
 export { withLink } from "./children/retry-link.ts";
 export { stopWithChildren } from "./children/stop.ts";
@@ -15,15 +16,13 @@ export { onlyFirstSegment, stoppedRun } from "./plan/segment-errors.ts";
 export { Posting } from "./posting/posting.ts";
 export { startRun, submitJob } from "./posting/submit.ts";
 export { verifyLaterSegments } from "./results/later-segments.ts";
-export { cancelIfStopped } from "./settle/administrator-stop.ts";
 export { findByKey, isPosted, isSameWork } from "./submit/key.ts";
 export { prepareJob } from "./submit/prepare.ts";
 export { prepareRepost } from "./submit/prepare-repost.ts";
 export { answeringDuring } from "./track/answering.ts";
 export { requestData } from "./track/data-request.ts";
 export { explainTask } from "./track/explain-task.ts";
-export { watchLeases } from "./track/leases.ts";
-export { excludedAmong, fetchExcludedNodes, nodesOfTasks } from "./track/nodes.ts";
+export { excludedAmong, nodesOfTasks } from "./track/nodes.ts";
 export { saltOf } from "./track/salt.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";

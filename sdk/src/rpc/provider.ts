@@ -13,6 +13,7 @@ import {
   type TransactionReceiptParams,
 } from "ethers";
 import { failure } from "../errors/failure.ts";
+import { validatorEndpoints } from "../extensions/rpc.ts";
 import { useInvitation } from "../http/invitations.ts";
 import { RpcPool, type RpcPoolOptions } from "./pool.ts";
 import type { RpcAnswer } from "./transport.ts";
@@ -90,8 +91,8 @@ export type RpcSource = string | readonly string[] | Provider | Eip1193Provider;
  */
 export async function connectRpc(source: RpcSource, options: RpcPoolOptions = {}, isOwn = false): Promise<Connection> {
   if (typeof source === "string" || isList(source)) {
-    const Pool = isOwn ? (await import("./members/pool.ts")).MemberPool : RpcPool;
-    const rpc = new Pool([source].flat().map(useInvitation), options);
+    const urls = [source].flat().map(useInvitation);
+    const rpc = isOwn ? await validatorEndpoints(urls, options) : new RpcPool(urls, options);
     try {
       const chainId = chainIdOf(await rpc.ask({ id: 1, jsonrpc: "2.0", method: "eth_chainId", params: [] }));
       return { provider: new PoolProvider(rpc, Network.from(chainId)), chainId, rpc };

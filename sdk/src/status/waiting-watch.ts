@@ -1,7 +1,9 @@
 /** Tells whoever follows a job why it is held up. */
+
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
 import { newestBlock } from "../client/head.ts";
+import type { WaitingListeners, WaitingObserver } from "../extensions/lab.ts";
 import { postingsIn } from "../history/postings.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { Address, JobId } from "../protocol/primitives.ts";
@@ -30,16 +32,9 @@ const MAX_CHILDREN = 4;
 /** How often the reports of workers that hold tasks are read. */
 const STORAGE_POLL_MS = 10_000;
 
-interface Listeners {
-  /** Why none of the job's tasks runs, whenever that changes; undefined once one does. */
-  readonly onQueued: (reason: string | undefined) => void;
-  /** Somebody may have to act. */
-  readonly onWarning: (text: string) => void;
-}
-
-export class WaitingWatch {
+export class WaitingWatch implements WaitingObserver {
   readonly #client: Client;
-  readonly #listeners: Listeners;
+  readonly #listeners: WaitingListeners;
   readonly #over = new AbortController();
   readonly #roster: Roster;
   readonly #offlineIn: (state: JobState) => ReadonlySet<Address>;
@@ -58,14 +53,13 @@ export class WaitingWatch {
   #storage = { askedAt: performance.now(), isFull: false };
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(job: Pick<JobView, "client" | "hint">, listeners: Listeners) {
+  constructor(job: Pick<JobView, "client" | "hint">, listeners: WaitingListeners) {
     this.#client = job.client;
     this.#listeners = listeners;
     this.#roster = new Roster(job.client);
     this.#offlineIn = watchOffline(job, this.#over.signal);
   }
 
-  /** Takes in each poll of the job. */
   see(state: JobState): void {
     if (this.#state === undefined) this.#schedule();
     const isQueuedJob = this.#line !== undefined && this.#queuedId === state.jobId;
@@ -79,7 +73,7 @@ export class WaitingWatch {
     this.#offline = gone;
   }
 
-  /** Also explains the waiting of a job that works for this one. Those of the same account are found anyway. */
+  /** Jobs of the same account are found anyway. */
   follow(jobId: JobId): void {
     if (!this.#children.has(jobId)) this.#children.set(jobId, undefined);
     if (this.#children.size > MAX_CHILDREN) this.#children.delete(this.#children.keys().next().value as JobId);

@@ -1,6 +1,5 @@
 import pLimit from "p-limit";
 import { abortable } from "../abort.ts";
-import { drawAllowance } from "../access/allowance.ts";
 import { isContract } from "../client/account.ts";
 import { getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
@@ -8,6 +7,7 @@ import { signing } from "../client/write.ts";
 import { isContractError } from "../errors/contracts.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import { drawAllowance } from "../extensions/client.ts";
 import { formatCon } from "../protocol/amounts.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import { TxChain } from "./chain.ts";

@@ -12,8 +12,7 @@ import {
 import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
-import type { Funding } from "../funding/funding.ts";
-import { PART } from "../funding/releases.ts";
+import { PART } from "../group-interface.ts";
 import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
 import { jobOf, whole } from "../job-routes.ts";
 
@@ -86,14 +85,9 @@ export function listHolds(c: Call): Response {
   return c.json(c.env.node.jobFiles.list(accountOf(c)), 200, { "cache-control": "no-store" });
 }
 
-function fundingOf({ env }: Call): Funding {
-  if (env.group?.funding !== undefined) return env.group.funding;
+export function requireFunding<Funding>(funding: Funding | undefined): Funding {
+  if (funding !== undefined) return funding;
   throw storageError("STORAGE_NOT_FOUND", "Only a group that reads the chain takes releases of checkpoints.");
-}
-
-export function listReleases(c: Call): Response {
-  const releases = fundingOf(c).releases.list(whole(c.req.query("after"), "sequence"));
-  return c.json<object>(releases, 200, { "cache-control": "no-store" });
 }
 
 export async function freeHolds(c: Call): Promise<Response> {
@@ -102,7 +96,7 @@ export async function freeHolds(c: Call): Promise<Response> {
   const signature = c.req.header(SIGNATURE_HEADER) ?? "";
   if (jobs.some((job) => PART.test(job))) {
     // Its time does not matter: a release is never taken back.
-    await fundingOf(c).release({ parts: jobs, time, signature });
+    await requireFunding(c.env.group?.funding).release({ parts: jobs, time, signature });
     return c.json({ bytes: 0 });
   }
   if (signerOfMessage(freeMessage(jobs.map(jobOrNone), time), signature) !== owner) {

@@ -3,10 +3,11 @@ import { reasonOf, type StorageLogger, storageError } from "@conun/sdk/storage/p
 import type { Hex } from "@conun/vm";
 import type { Eviction } from "../block-files.ts";
 import type { Roster } from "../group/roster.ts";
+import type { Release } from "../group-interface.ts";
 import type { HeliaStorage, Opened } from "../helia-storage.ts";
 import { Allowances } from "./allowances.ts";
 import { referencesOf } from "./manifests.ts";
-import { jobOfRelease, type Release, Releases } from "./releases.ts";
+import { jobOfRelease, Releases } from "./releases.ts";
 import { maxObjectsOf, type Reference, type Sponsor, Sponsors } from "./sponsors.ts";
 
 interface Parts extends Opened {

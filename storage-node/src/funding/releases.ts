@@ -1,17 +1,12 @@
 // docs/reference/storage.md, "Release of checkpoints".
+
 import { FILE_REQUEST, freeMessage, signerOfMessage } from "@conun/sdk/internal/pools";
 import { type GroupMember, parseCid, readJson, readRange, send, storageError, within } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
 import { hashOf } from "../block-files.ts";
+import { PART, type Release } from "../group-interface.ts";
 import type { HeliaStorage, Opened } from "../helia-storage.ts";
 import { maxObjectsOf, type Sponsors } from "./sponsors.ts";
-
-/** An owner's request to free parts of one job. Each lists all parts so far, so the longest one counts. */
-export interface Release {
-  readonly parts: readonly string[];
-  readonly time: number;
-  readonly signature: string;
-}
 
 interface ListedRelease extends Release {
   readonly sequence: number;
@@ -26,8 +21,6 @@ interface Parts extends Opened {
   readonly now: () => number;
 }
 
-/** `JOB/iCHUNK` or `JOB/oBATCH`. */
-export const PART = /^0x[0-9a-f]{64}\/[io]\d{1,6}$/;
 /** Content that was stored or pinned this recently stays: a job that needs it may be on its way to the chain. */
 const GRACE_MS = 300_000;
 /** A bundle of checkpoints, and a chunk that resumes one, both end with a checkpoint's trailer. */

@@ -1,11 +1,3 @@
-/** Tables of the inventory; empty outside of a group. */
-export const INVENTORY_TABLES = `
-  CREATE TABLE changes (id TEXT PRIMARY KEY) WITHOUT ROWID;
-  CREATE TABLE inventory (shard INTEGER NOT NULL, id TEXT NOT NULL, mark INTEGER NOT NULL, copies INTEGER NOT NULL,
-    since INTEGER NOT NULL, due INTEGER, PRIMARY KEY (shard, id)) WITHOUT ROWID;
-  CREATE INDEX inventory_due ON inventory (due) WHERE due IS NOT NULL;
-`;
-
 /** For each table, the id of the entry that a row of it is part of. */
 const SOURCES: Readonly<Record<string, (row: string) => string>> = {
   pins: (row) => `'pin/' || ${row}.cid`,

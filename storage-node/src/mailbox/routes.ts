@@ -1,8 +1,10 @@
 // The requests of docs/reference/storage.md, "Mailbox".
+
 import { type LeaseMessage, MAILBOX_LIMITS } from "@conun/sdk/internal/pools";
 import { listOf, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
 import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
+import { optionsOf } from "../http-options.ts";
 import { jobOf, whole } from "../job-routes.ts";
 import { jsonBytes, type Mailboxes } from "./mailboxes.ts";
 
@@ -43,7 +45,8 @@ const signedSchema = z.object({
   signature,
 });
 
-export function mailboxesOf({ env: { mailboxes } }: Call): Mailboxes {
+export function mailboxesOf(c: Call): Mailboxes {
+  const { mailboxes } = optionsOf(c);
   if (mailboxes?.isOffered) return mailboxes;
   const hint = "A mailbox needs a connection to the chain, and the validators of an open network have none.";
   throw storageError("STORAGE_NOT_FOUND", "This service has no mailbox.", undefined, hint);

@@ -1,5 +1,5 @@
 import { duration } from "@conun/cli-kit";
-import type { SeatStatus } from "../fleet/status.ts";
+import type { SeatStatus } from "../services/status/extension-status.ts";
 import type { Entry, Matter } from "./book.ts";
 
 const HOUR_MS = 3_600_000;

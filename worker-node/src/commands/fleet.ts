@@ -1,10 +1,11 @@
 import { workerError } from "../errors.ts";
 import { SeatBooks } from "../fleet/books.ts";
 import { KEY } from "../fleet/open-fleet.ts";
-import { admittedOf, type OutSeat, writeAdmitted } from "../fleet/out.ts";
+import { admittedOf, writeAdmitted } from "../fleet/out.ts";
 import { exclusionsOf, listedNodes, publicText, totalsOf } from "../fleet/public/pay/report.ts";
 import { AccountStore } from "../fleet/public/pay/store.ts";
 import { lastDays, reportSeats, type SeatReport } from "../fleet/report.ts";
+import type { OutSeat } from "../services/status/extension-status.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
 import type { CommandContext } from "./context.ts";

@@ -7,7 +7,7 @@ import { publicRows } from "../fleet/public/pay/report.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { ownService } from "../installation/service/own-service.ts";
 import { phonesText } from "../phones/describe.ts";
-import type { ContainerStatus } from "../runtime/containers.ts";
+import type { ContainerStatus } from "../services/status/extension-status.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { type Obstacle, runText } from "../services/status/obstacles.ts";
 import { putOffText, takesText } from "../services/status/profit.ts";

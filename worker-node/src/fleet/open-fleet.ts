@@ -5,6 +5,7 @@ import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import type { RunGate } from "../idle/gate.ts";
 import type { Service, Shared } from "../services/service.ts";
+import type { FleetStatus } from "../services/status/extension-status.ts";
 import { FleetGate } from "./fleet-gate.ts";
 import { Groups } from "./groups.ts";
 import { Hub } from "./hub.ts";
@@ -12,7 +13,7 @@ import { newFleetKey, readPlace, writeJoinCode } from "./join-code.ts";
 import { admittedOf } from "./out.ts";
 import type { Scheduler } from "./scheduler.ts";
 import { PATIENCE_MS } from "./seat-tasks.ts";
-import { type FleetStatus, OWN, seatStatus } from "./status.ts";
+import { OWN, seatStatus } from "./status.ts";
 
 interface Given extends Pick<Shared, "config" | "dataDir" | "log" | "notes"> {
   readonly scheduler: Scheduler;

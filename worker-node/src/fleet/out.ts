@@ -1,19 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { timeText } from "@conun/cli-kit";
+import type { OutSeat } from "../services/status/extension-status.ts";
 import { writeWhole } from "../store/whole-file.ts";
 import type { SeatRecord } from "./books.ts";
-
-/** A seat that computed wrongly, and gets no tasks. */
-export interface OutSeat {
-  readonly seat: string;
-  readonly name: string;
-  readonly group: string;
-  /** Unix milliseconds. */
-  readonly at: number;
-  /** What it was wrong about, in words. */
-  readonly task: string;
-}
 
 const FILE = "admitted.json";
 

@@ -1,9 +1,10 @@
 import { DAY_MS } from "@conun/sdk/internal";
+import type { OutSeat, SeatStatus } from "../services/status/extension-status.ts";
 import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { SeatBooks } from "./books.ts";
-import { type OutSeat, outOf } from "./out.ts";
-import { OWN, type SeatStatus } from "./status.ts";
+import { outOf } from "./out.ts";
+import { OWN } from "./status.ts";
 
 /** A machine with what it did lately, connected or not. */
 export interface SeatReport {

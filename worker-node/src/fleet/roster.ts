@@ -2,9 +2,10 @@ import type { Hex } from "@conun/sdk";
 import { DAY_MS } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
+import type { OutSeat } from "../services/status/extension-status.ts";
 import { checkedShare } from "../strategy/trust.ts";
 import type { SeatBooks, SeatRecord } from "./books.ts";
-import { type OutSeat, outOf, outTodo } from "./out.ts";
+import { outOf, outTodo } from "./out.ts";
 import { OWN } from "./status.ts";
 
 interface RosterParts {

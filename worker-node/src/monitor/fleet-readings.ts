@@ -1,5 +1,5 @@
-import type { FleetStatus, SeatStatus } from "../fleet/status.ts";
 import { HOLD_REASONS } from "../idle/rules.ts";
+import type { FleetStatus, SeatStatus } from "../services/status/extension-status.ts";
 import type { Reading, Sample } from "./gauges.ts";
 
 /** Seats that are shown one by one. */

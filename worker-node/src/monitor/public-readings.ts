@@ -1,5 +1,5 @@
 import { toNumber } from "@conun/cli-kit";
-import type { PublicStatus } from "../fleet/public/pay/report.ts";
+import type { PublicStatus } from "../services/status/extension-status.ts";
 import type { Reading, Sample } from "./gauges.ts";
 
 const byState = (amounts: Readonly<Record<string, string>>): Sample[] =>

@@ -6,9 +6,10 @@ import { Component } from "../component.ts";
 import type { Device, Waiting } from "../fleet/dispatcher.ts";
 import type { Scheduler } from "../fleet/scheduler.ts";
 import type { Shared } from "../services/service.ts";
+import type { PhoneStatus } from "../services/status/extension-status.ts";
 import { type Helper, PHONE_SECONDS, phoneShare, phonesAhead } from "../strategy/capacity.ts";
 import { stakeOf } from "../strategy/trust.ts";
-import type { Lent, PhoneReport, PhoneStatus, Pile } from "./messages.ts";
+import type { Lent, PhoneReport, Pile } from "./messages.ts";
 import { pick, secondsOf } from "./pick.ts";
 
 interface CrewParts

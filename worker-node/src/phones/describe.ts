@@ -1,5 +1,5 @@
 import { duration, roughCon } from "@conun/cli-kit";
-import type { PhoneStatus } from "./messages.ts";
+import type { PhoneStatus } from "../services/status/extension-status.ts";
 
 /** All phones in a line. */
 export function phonesText(crew: readonly PhoneStatus[]): string {

@@ -27,22 +27,3 @@ export interface Pile {
   readonly pile: number;
   readonly tasks: readonly PhoneTask[];
 }
-
-/** A phone as `conun-worker phones` and the phone itself show it. Amounts as decimal text in wei. */
-export interface PhoneStatus {
-  readonly name: string;
-  /** Unix seconds. */
-  readonly since: number;
-  readonly seen: number;
-  /** Answers that were accepted. */
-  readonly tasks: number;
-  /** Why it gets no tasks any more. */
-  readonly dropped: string | undefined;
-  readonly earned: string;
-  /** What it can expect for results that are not final yet. */
-  readonly awaited: string;
-  /** Whether it computes now. */
-  readonly here: boolean;
-  /** The share of its answers that was last computed again. */
-  readonly checked: number;
-}

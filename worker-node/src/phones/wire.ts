@@ -1,5 +1,6 @@
 import { z } from "zod";
-import type { PhoneReport, PhoneStatus, Pile } from "./messages.ts";
+import type { PhoneStatus } from "../services/status/extension-status.ts";
+import type { PhoneReport, Pile } from "./messages.ts";
 
 const count = z.number().int().nonnegative();
 const reportSchema = z.object({

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { batchRange, type ContainerCapacity, describeError, type JobSpec } from "@conun/sdk";
+import { batchRange, describeError, type JobSpec } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { explainHostFailure } from "@conun/sdk/internal/node";
 import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
@@ -19,6 +19,7 @@ import { isCoordinator } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
+import type { ContainerStatus } from "../services/status/extension-status.ts";
 import { backgroundThreadsOf } from "../strategy/background-checks.ts";
 import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
 import type { Policy } from "../strategy/policy.ts";
@@ -38,16 +39,6 @@ const RETEST_MS = 60_000;
 const ROOM = { stepBytes: 5 * 2 ** 30, ms: 300_000 } as const;
 
 type Failure = Extract<ContainerCheck, { readonly ok: false }>;
-
-/** Whether containers run, for `status`. */
-export type ContainerStatus =
-  | { readonly state: "testing" }
-  | ({
-      readonly state: "ready";
-      readonly gpuProblems?: readonly string[];
-      readonly mountProblems?: readonly string[];
-    } & ContainerCapacity)
-  | ({ readonly state: "unavailable" } & Omit<Failure, "ok">);
 
 /** The GPUs that the owner offers. @throws ConunError `ARGUMENT_INVALID` */
 async function offeredGpus({ containers: { gpus } }: Config): Promise<readonly Gpu[]> {

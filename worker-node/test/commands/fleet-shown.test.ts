@@ -9,7 +9,8 @@ import { SeatBooks, type SeatDay } from "../../src/fleet/books.ts";
 import { newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
 import { admittedOf, outOf } from "../../src/fleet/out.ts";
 import { reportSeats } from "../../src/fleet/report.ts";
-import { OWN, type SeatStatus } from "../../src/fleet/status.ts";
+import { OWN } from "../../src/fleet/status.ts";
+import type { SeatStatus } from "../../src/services/status/extension-status.ts";
 import { openDatabase } from "../../src/store/database.ts";
 import { statusOf } from "../lib/status.ts";
 

@@ -23,6 +23,7 @@ const prepared = { job, known: new Map(), taskSeconds: 1, material };
 function failing(suspended: string[]): BatchRunner {
   return new BatchRunner({
     delegation: DELEGATION,
+    withOutputFiles: (task) => task,
     ...{ signal, log: createLog("silent"), wake: () => undefined },
     config: { work: { cores: 1, maxBatchOutputBytes: 1 } },
     clock: { now: () => 0 },
@@ -123,6 +124,7 @@ describe("batches", () => {
     const tries = [full, undefined];
     const runner = new BatchRunner({
       delegation: DELEGATION,
+      withOutputFiles: (task) => task,
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       config: { work: { maxBatchOutputBytes: 1 } },
       doubts: { computed: () => undefined },
@@ -151,6 +153,7 @@ describe("batches", () => {
     };
     const runner = new BatchRunner({
       delegation: DELEGATION,
+      withOutputFiles: (task) => task,
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       ...{ config: { work: { maxBatchOutputBytes: 1 } }, doubts: { computed: () => undefined } },
       ...{ computer: { run }, bundles: { put: async () => undefined } },

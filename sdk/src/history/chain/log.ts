@@ -1,8 +1,8 @@
 import type { Client } from "../../client/client.ts";
+import { type DeploymentEvent, deploymentEvents } from "../../client/events/deployment.ts";
 import { EventReader, type Page } from "../../client/events/reader.ts";
 import { timesOf } from "../../client/events/times.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
-import { type DeploymentEvent, deploymentEvents } from "../../economy/events.ts";
 import type { Place } from "../blocks.ts";
 import { firstBlockSince } from "../first-block.ts";
 

@@ -2,7 +2,7 @@ import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { timesOf } from "../../client/events/times.ts";
 import { readContract } from "../../client/read.ts";
-import { useEconomy } from "../../economy/abis.ts";
+import { useEconomy } from "../../extensions/history.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import { isProvable } from "../../protocol/slots.ts";

@@ -5,7 +5,8 @@ import { homedir } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { failure } from "../../errors/failure.ts";
-import { CONDA_FORGE, TARGETS } from "./conda-install.ts";
+import { CONDA_FORGE } from "../packages/conda-environment.ts";
+import { TARGETS } from "./conda-install.ts";
 import type { CondaPackage } from "./conda-prefix.ts";
 
 const INDEX = "repodata.json";

@@ -1,6 +1,7 @@
 // A base image with a conda environment.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { CONDA_FORGE, hostPython } from "../packages/conda-environment.ts";
 import type { Following } from "../packages/progress.ts";
 import { withoutSecrets } from "../requirements/declared.ts";
 import { warn } from "../requirements/differences.ts";
@@ -10,7 +11,7 @@ import { compileBytecode } from "./bytecode.ts";
 import { describeCaseLosses } from "./case-losses.ts";
 import { emptyImage, withLayers } from "./compose.ts";
 import { localIndexes, localPackages } from "./conda-channels.ts";
-import { CONDA_FORGE, hostPython, installForImage, PREFIX, solverSettings, TARGETS } from "./conda-install.ts";
+import { installForImage, PREFIX, solverSettings, TARGETS } from "./conda-install.ts";
 import { contentsOf, distributionsIn, needsCompiler, packagesIn, pythonOf, variablesIn } from "./conda-prefix.ts";
 import type { Environment } from "./environment.ts";
 import { listText, requireGlibc, requireListed } from "./explicit-list.ts";

@@ -8,11 +8,11 @@ import { DAY_MS } from "../../time-units.ts";
 import { touch, unusedIn } from "../last-use.ts";
 import type { LayerEntries } from "../packages/entries.ts";
 import { withFolder } from "../packages/folders.ts";
+import { findOrMake } from "../packages/lock.ts";
 import type { Following } from "../packages/progress.ts";
 import { conunPaths } from "../paths.ts";
 import { Digester, fileStream, MEDIA_TYPES, measure } from "./image.ts";
 import { gzipped, type Layer, packLayer, sizeOf } from "./layers.ts";
-import { findOrMake } from "./lock.ts";
 import { areUnchanged, digestsOf } from "./read-files.ts";
 import { readRecord, writeRecord } from "./records.ts";
 

@@ -9,6 +9,7 @@ import { MANIFEST_VERSION } from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { putMissing, requireManifestVersion } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
+import { findOrMake } from "../packages/lock.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
 import {
   type ByteStream,
@@ -18,7 +19,6 @@ import {
   type StoredImage,
   verified,
 } from "./image.ts";
-import { findOrMake } from "./lock.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 export interface PublishImageOptions extends Following {

@@ -2,6 +2,7 @@
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { MAX_LAYERS } from "../../runtimes/container-program.ts";
+import { hostPython } from "../packages/conda-environment.ts";
 import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { runTool } from "../packages/tools.ts";
@@ -16,7 +17,7 @@ import { choosesTorch, readUvSettings } from "../requirements/uv-settings.ts";
 import { isSpecifier, satisfies } from "../requirements/versions.ts";
 import type { PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
-import { hostPython, TARGETS } from "./conda-install.ts";
+import { TARGETS } from "./conda-install.ts";
 import { type Steering, steeringsFor } from "./cuda.ts";
 import { INSTALLED_FAILED, type JobEnvironment, reproduce, torchFlags } from "./installed.ts";
 import { cachedLayers } from "./layer-cache.ts";

@@ -2,13 +2,13 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { touch } from "../last-use.ts";
+import { hostEnvironment } from "../packages/conda-environment.ts";
 import { folderOnce } from "../packages/folders.ts";
+import { withLock } from "../packages/lock.ts";
 import type { Following } from "../packages/progress.ts";
 import { runTool } from "../packages/tools.ts";
-import { hostEnvironment } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { removeUnused } from "./layer-cache.ts";
-import { withLock } from "./lock.ts";
 import type { Reference } from "./reference.ts";
 
 const CRANE_VERSION = "0.21";

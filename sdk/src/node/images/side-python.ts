@@ -1,9 +1,10 @@
 // A Python beside an environment. Snakemake's wrappers need one, and most of their pinned lists have none.
 import { join } from "node:path";
+import { hostPython } from "../packages/conda-environment.ts";
 import { entriesBelow } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { compileBytecode } from "./bytecode.ts";
-import { hostPython, installForImage } from "./conda-install.ts";
+import { installForImage } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import type { Layer } from "./layers.ts";

@@ -1,7 +1,7 @@
 // What an image is built for by default: the machines of the job's pool.
 import type { Client } from "../../client/client.ts";
+import { networkPoolOf } from "../../extensions/client.ts";
 import type { ContainerCapacity } from "../../pools/profile.ts";
-import { networkPoolOf } from "../../pools/read.ts";
 import { getPoolWorkers } from "../../pools/workers.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";

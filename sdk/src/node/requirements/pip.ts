@@ -81,7 +81,7 @@ export async function standardModules(signal: AbortSignal | undefined): Promise<
 export async function fetchInterpreter(following: Following): Promise<boolean> {
   if (process.env.CONUN_PYTHON) return false;
   following.onNotice?.("there is no Python 3.11 or newer with pip here; using one from conda-forge");
-  const { hostPython } = await import("../images/conda-install.ts");
+  const { hostPython } = await import("../packages/conda-environment.ts");
   fetchedPython = await hostPython(FETCHED_VERSION, following).catch(() => undefined);
   following.signal?.throwIfAborted();
   return fetchedPython !== undefined;

@@ -1,14 +1,15 @@
 /** Has workers abandon the running tasks of jobs. Closing a job alone lets them finish. */
-import { wasStoppedByAdministrator } from "../../access/stopped-jobs.ts";
+
 import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { chainTime } from "../../client/time.ts";
 import { signing, type WriteOptions } from "../../client/write.ts";
+import { wasStoppedByAdministrator } from "../../extensions/client.ts";
+import { lab } from "../../extensions/requester.ts";
 import { current } from "../../protocol/batch.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { hasStopRequest, sendStopRequest } from "../../storage/http/stops.ts";
-import { leasedTasks } from "../track/leases.ts";
 import type { JobView } from "../types/job-view.ts";
 import { descendantsOf } from "./find.ts";
 import { DEPENDENT_ROLES } from "./tree.ts";
@@ -57,7 +58,7 @@ export async function tasksHeldAfterStop(
   const handedBack = async (job: (typeof jobs)[number]): Promise<number> => {
     for (; ; await nextLook(job.client.pollingMs, signal)) {
       const state = await job.state({ signal });
-      const leased = await leasedTasks(job.client, state, signal);
+      const leased = await lab.leasedTasks(job.client, state, signal);
       const tasks = leased + claimedTasks(state, await chainTime(job.client, signal));
       if (tasks === 0 || !wasAnnounced(job.id) || performance.now() >= end) return tasks;
     }

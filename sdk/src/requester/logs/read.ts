@@ -6,11 +6,11 @@ import { blockAt } from "../../client/head.ts";
 import { chainTime } from "../../client/time.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import { isOutage } from "../../outages/retry.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { readNames } from "../../status/names.ts";
 import { type Backup, planBackups } from "../pools/backup-plan.ts";
 import { holdersIn, watchOffline } from "../track/liveness.ts";
 import { isDone, isOver } from "../track/progress.ts";
@@ -131,7 +131,7 @@ class FamilyReader {
 
   async #isActive(): Promise<boolean> {
     const now = await chainTime(this.#client, this.#signal);
-    const names = await readNames(this.#client, this.#signal);
+    const names = await lab.names(this.#client, this.#signal);
     for (const source of this.#family.sources) {
       const { parts, state } = source;
       if (state === undefined) return true;

@@ -1,10 +1,10 @@
+import { lab } from "../../extensions/requester.ts";
 import { decodePiece, type LogCipher, mayHaveWarnings } from "../../logs/chunk.ts";
 import type { StoredLogChunk } from "../../logs/http.ts";
 import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
 import { tasksOf } from "../pools/backup-plan.ts";
-import { mayBeLeased } from "../track/leases.ts";
 import type { JobView } from "../types/job-view.ts";
 import { LogFeed } from "./feed.ts";
 import { RunText } from "./run-text.ts";
@@ -108,7 +108,7 @@ export class LogSource {
     if (task >= state.spec.taskCount) return undefined;
     const claim = claimsOf(state, task).find((one) => sameAddress(one.operator, operator));
     if (claim !== undefined) return claim.operator;
-    this.#mayBeLeased ||= await mayBeLeased(this.parts.job.client, state.spec);
+    this.#mayBeLeased ||= await lab.mayBeLeased(this.parts.job.client, state.spec);
     return this.#mayBeLeased ? address(operator.toLowerCase()) : undefined;
   }
 

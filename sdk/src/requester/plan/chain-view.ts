@@ -1,5 +1,4 @@
 import { abortable } from "../../abort.ts";
-import { availableQuota } from "../../access/allowance.ts";
 import { getPrepaid } from "../../client/actions/market/accounts.ts";
 import {
   getChainParameters,
@@ -11,6 +10,7 @@ import {
 import { getBalance } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import { termsFor } from "../../protocol/fees.ts";
 import { type Address, address, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
@@ -86,5 +86,5 @@ export async function fundsOf(
   const { address } = client;
   if (address === undefined) return undefined;
   if (prepaid) return getPrepaid(client, { requester: address, signal });
-  return (await availableQuota(client, signal)) ?? getBalance(client, { address, signal });
+  return (await lab.availableQuota(client, signal)) ?? getBalance(client, { address, signal });
 }

@@ -1,7 +1,7 @@
 /** How long batches and segments are on a busy network or a public chain. See docs/guides/pricing.md. */
 
-import { STORAGE_TIP } from "../../access/limits.ts";
 import type { ChainParameters } from "../../protocol/market.ts";
+import { STORAGE_TIP } from "../../protocol/own-chain.ts";
 import { isFastChain } from "./clocks.ts";
 import type { Quote } from "./prices.ts";
 

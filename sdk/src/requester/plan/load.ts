@@ -1,7 +1,7 @@
 import { JsonRpcApiProvider } from "ethers";
 import { abortable } from "../../abort.ts";
-import { LOAD_METHOD } from "../../access/methods.ts";
 import type { Client } from "../../client/client.ts";
+import { LOAD_METHOD } from "../../protocol/own-chain.ts";
 import { steadyNow } from "../../steady-time.ts";
 
 /** An answer is kept this long, so that the job that is posted is the one that was estimated. */

@@ -1,7 +1,9 @@
 /** Which workers of a pool can run a job, by the profiles that they have published. */
+
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import type { ContainerCapacity } from "../../pools/profile.ts";
 import { getPoolMembers } from "../../pools/read.ts";
 import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
@@ -118,6 +120,6 @@ export async function requireAbleWorker(client: Client, needs: Needs, awaitsProf
   if (waits) await untilFirstProfile(client, needs.pool, needs.signal);
   const fitness = known === undefined || waits ? await fitnessOf(client, needs) : known;
   if (fitness.owners.length > 0) return fitness.owners.length;
-  const names = await (await import("../../status/names.ts")).readNames(client, needs.signal);
+  const names = await lab.names(client, needs.signal);
   throw failure("POOL_UNFIT", describeUnfit(names.pool(needs.pool), fitness), { details: { pool: needs.pool } });
 }

@@ -1,7 +1,7 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import { networkPoolOf } from "../../extensions/client.ts";
 import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
-import { networkPoolOf } from "../../pools/read.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";

@@ -2,13 +2,14 @@
  * Has other workers of a pool run the tasks that an offline worker holds, or that no available member may claim again.
  * The market lets nobody take over a claim in a job without fraud proofs, so a backup is a job of its own.
  */
+
 import { sleep } from "../../abort.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
+import { lab } from "../../extensions/requester.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { wasStopped } from "../children/stop.ts";
-import { leasedBatches } from "../track/leases.ts";
 import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isAllRevealed } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
@@ -101,7 +102,7 @@ export class Backups {
     const states: JobState[] = [state, ...posted.map((backup) => backup.state)];
     const offline = await offlineAmong(this.#job, states.flatMap(holdersIn), signal);
     const owners = states.flatMap(reopenedBatches).length > 0 ? await this.#availableOwners(signal) : [];
-    const leased = await leasedBatches(this.#job.client, state, signal);
+    const leased = await lab.leasedBatches(this.#job.client, state, signal);
     const plan = planBackups(state, posted, { offline, owners, leased }, this.#isClosedEarly);
     if (plan.isComplete) return true;
     await this.#close(plan.close, signal);

@@ -1,6 +1,8 @@
 /** The checked results of a job that rests on trust in a pool. Loaded on demand. */
+
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import { isLost, OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { getPoolMembers } from "../../pools/read.ts";
 import { isPrivate, taskLimitsOf, UNDECRYPTABLE } from "../../private/spec.ts";
@@ -8,10 +10,8 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
-import { readNames } from "../../status/names.ts";
 import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
-import { mayBeLeased } from "../track/leases.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed, progressOf } from "../track/progress.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
@@ -67,7 +67,7 @@ async function factsOf({ job }: PoolJob, { share }: CheckOptions, signal: AbortS
   const [traits, state, isTrusted] = await Promise.all([
     job.traits({ signal }),
     job.state({ signal }),
-    share === undefined && abortable(mayBeLeased(job.client, job.spec), signal),
+    share === undefined && abortable(lab.mayBeLeased(job.client, job.spec), signal),
   ]);
   return { traits, isTrusted, isRunning: !isAllRevealed(progressOf(state, Number.NEGATIVE_INFINITY)) };
 }
@@ -243,7 +243,7 @@ class PoolChecks {
       ["reader", !jobs.canPost],
       ["alone", isAlone],
     ];
-    const names = await readNames(this.#pool.job.client, this.#signal);
+    const names = await lab.names(this.#pool.job.client, this.#signal);
     const findings: Findings = {
       ...{ pool: names.pool(id), comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],

@@ -1,11 +1,13 @@
 /** Hands out a trusted lab's results before the chain has them, and compares the two afterwards. */
+
 import { eitherSignal } from "../../abort.ts";
+import { lab } from "../../extensions/requester.ts";
 import { UNDECRYPTABLE } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { isCutOff } from "../local/short-run.ts";
 import { bytesOf, type Candidate, type TaskResult } from "../track/outputs.ts";
-import { receiveResults, type StreamedBatch } from "../track/receive.ts";
+import type { StreamedBatch } from "../track/trusted-lab.ts";
 import type { PoolJob } from "./job.ts";
 
 /** Of results that wait for the chain's record. Beyond it, further ones are not streamed. */
@@ -113,7 +115,7 @@ export class StreamedResults {
   /** Ends only with the signal's reason. */
   async *#receive(signal: AbortSignal): AsyncGenerator<Received, never, undefined> {
     const { job, decrypt } = this.#pool;
-    const batches = receiveResults(job, decodeExtension(job.spec).pool, signal);
+    const batches = lab.receiveResults(job, decodeExtension(job.spec).pool, signal);
     // The checks hold such results back anyway.
     const isHeld = (result: TaskResult): boolean => isCutOff(result) || result.trap === UNDECRYPTABLE;
     for (;;) {

@@ -2,7 +2,8 @@
 
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { failure } from "../../errors/failure.ts";
-import { findPool, networkPoolOf } from "../../pools/read.ts";
+import { networkPoolOf } from "../../extensions/client.ts";
+import { findPool } from "../../pools/read.ts";
 import { isPrivate, taskLimitsOf } from "../../private/spec.ts";
 import { formatCon, MILLION } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";

@@ -1,4 +1,5 @@
 import { isSuspended } from "@conun/vm";
+import { lab } from "../../extensions/requester.ts";
 import { isPrivate } from "../../private/spec.ts";
 import { runtimeOf } from "../local/runtime.ts";
 import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
@@ -14,7 +15,6 @@ import type { CheckOptions } from "../verify/options.ts";
 import { postedConfidence } from "./posted-confidence.ts";
 import type { FollowedJob } from "./read.ts";
 import { readResults } from "./read.ts";
-import { trustedLabOf } from "./trusted-lab.ts";
 
 export interface ReaderParts {
   readonly job: JobView;
@@ -54,7 +54,7 @@ export class ResultReader {
       spec: job.spec,
       source: posted?.source ?? data.source(),
       runtime: runtimeOf(job.client),
-      lab: await trustedLabOf(job, { ...options, check: checking }),
+      lab: await lab.trustFor(job, { ...options, check: checking }),
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
       fetch: async (candidate, hints, either) => {
         const published = known?.(candidate);

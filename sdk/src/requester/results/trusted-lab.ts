@@ -3,7 +3,8 @@ import { getPoolMembers } from "../../pools/read.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import { readNames } from "../../status/names.ts";
 import { trustedPoolOf } from "../track/leases.ts";
-import { receiveResults, type TrustedLab } from "../track/receive.ts";
+import { receiveResults } from "../track/receive.ts";
+import type { TrustedLab } from "../track/trusted-lab.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
 

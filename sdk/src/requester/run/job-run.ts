@@ -1,10 +1,11 @@
 import { eitherSignal } from "../../abort.ts";
 import { mapAtOnce } from "../../concurrent.ts";
+import type { WaitingObserver } from "../../extensions/lab.ts";
+import { observeWaiting } from "../../extensions/run.ts";
 import { current } from "../../protocol/batch.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
-import { WaitingWatch } from "../../status/waiting-watch.ts";
 import { settleChildren, settleNow, withRepost } from "../children/bill.ts";
 import { CheckBuyer, mayBuyChecks } from "../children/check-buyer.ts";
 import type { CheckingJobs } from "../children/find.ts";
@@ -57,7 +58,7 @@ export class JobRun {
   readonly #challenges: Challenges;
   readonly #buyer: CheckBuyer | undefined;
   readonly #loop: RunLoop;
-  readonly #watch: WaitingWatch;
+  readonly #watch: WaitingObserver;
   readonly #attached = new Map<JobId, Job>();
   #release: Pick<Extract<RunNews, { type: "released" }>, "windowEnd" | "refund"> | undefined;
 
@@ -76,7 +77,7 @@ export class JobRun {
       mayLeave: policy.leave !== false,
       isOurs: this.#settles && sameAddress(client.address, job.spec.requester),
     };
-    this.#watch = new WaitingWatch(job, {
+    this.#watch = observeWaiting(job, {
       onQueued: (reason) => signal.aborted || emit({ type: "queued", reason }),
       onWarning: (reason) => signal.aborted || emit({ type: "waiting", reason }),
     });

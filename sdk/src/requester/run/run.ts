@@ -1,3 +1,4 @@
+import { fetchExcludedNodes } from "../../extensions/requester.ts";
 import { isLost, undelivered } from "../../files/stored-output.ts";
 import { LAB_OUTAGE_SECONDS, outageLimit } from "../../outages/limit.ts";
 import { operations } from "../../outages/operation.ts";
@@ -7,7 +8,7 @@ import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
-import { excludedAmong, fetchExcludedNodes } from "../track/nodes.ts";
+import { excludedAmong } from "../track/nodes.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { loggedWarnings } from "./logged.ts";
 import { summarise } from "./summary.ts";

@@ -8,6 +8,7 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { signing, type Written } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import { outageLimit } from "../../outages/limit.ts";
 import { isOutage, throughOutage } from "../../outages/retry.ts";
 import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
@@ -17,7 +18,6 @@ import type { Storages } from "../../storage/storages.ts";
 import { stopJobs } from "../children/stop.ts";
 import { isConfirmable } from "../plan/confirmable.ts";
 import { DEFAULT_UNCONFIRMED, LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
-import { cancelIfStopped } from "../settle/administrator-stop.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
@@ -209,7 +209,8 @@ class Run implements LongRun {
       for (; ; await nextLook(this.job.client.pollingMs, signal)) {
         const { view, state } = await this.#readThroughOutage(signal, onTrouble);
         const readAt = performance.now();
-        if (state.status === "running") await cancelIfStopped(this.job, () => this.cancel({ now: true, wait: false }));
+        if (state.status === "running")
+          await lab.cancelIfStopped(this.job, () => this.cancel({ now: true, wait: false }));
         const summary = state === summarised ? last : summaryOf(state);
         summarised = state;
         if (summary !== last) {

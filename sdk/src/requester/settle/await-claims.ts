@@ -1,8 +1,9 @@
 /** A closed job takes no claims. So that leased tasks finish and are paid, their workers get to claim them first. */
+
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
-import { signing, type WriteOptions } from "../../client/write.ts";
+import { signing } from "../../client/write.ts";
 import { announceClosing, fetchLeased } from "../../mailbox/http.ts";
 import { closingMessage } from "../../mailbox/protocol.ts";
 import { sameAddress } from "../../protocol/primitives.ts";
@@ -11,18 +12,12 @@ import { StorageError } from "../../storage/errors.ts";
 import { hasStopRequest } from "../../storage/http/stops.ts";
 import { hasUnclaimedBatches, mayBeLeased, unclaimedTasks } from "../track/leases.ts";
 import { isOver } from "../track/progress.ts";
+import type { CloseOptions } from "./close-options.ts";
 
 /** The wait for the leases that a mailbox lists, and for a silent one: by then, workers that cannot reach it have claimed. */
 const PATIENCE_MS = { listed: 120_000, silent: 30_000 } as const;
 const POLL_MS = 1_000;
 const NO_LEASES = { leases: [], isPartial: false } as const;
-
-export interface CloseOptions extends WriteOptions {
-  /** @internal Whether running tasks are being stopped anyway. */
-  readonly abandons?: boolean | undefined;
-  /** @internal Hears that running tasks may be lost. Default: `console.warn`. */
-  readonly onWarning?: ((text: string) => void) | undefined;
-}
 
 /** @returns The state in which to close the job. */
 export async function awaitClaims(

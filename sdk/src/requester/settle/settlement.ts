@@ -2,6 +2,7 @@ import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import type { WriteOptions } from "../../client/write.ts";
+import { lab } from "../../extensions/requester.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
@@ -9,9 +10,9 @@ import type { Storages } from "../../storage/storages.ts";
 import type { JobTracker } from "../track/tracker.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import { retryOptionsOf } from "../track/waiting.ts";
-import { awaitClaims, type CloseOptions } from "./await-claims.ts";
 import type { ClaimOptions } from "./claims.ts";
 import { Claims } from "./claims.ts";
+import type { CloseOptions } from "./close-options.ts";
 import { bringReceipts } from "./receipts.ts";
 import { closeOnce, refundAll, Settling } from "./settling.ts";
 
@@ -76,7 +77,7 @@ export class Settlement {
   }
 
   #stateToClose(options: CloseOptions): Promise<JobState> {
-    return awaitClaims(this.#client, () => this.#tracker.state(options), options);
+    return lab.awaitClaims(this.#client, () => this.#tracker.state(options), options);
   }
 
   async #endNow(options: CloseOptions): Promise<JobState> {

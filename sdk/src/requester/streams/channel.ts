@@ -1,12 +1,13 @@
 /** The requester's end of a channel: chooses a worker for each task, and verifies the results. */
 import { decodeBase64, type Signer } from "ethers";
 import { ChannelLink } from "../../mailbox/channel-link.ts";
-import { type ChannelReport, channelOf, channelReportSchema } from "../../mailbox/channel-protocol.ts";
+import { type ChannelReport, channelReportSchema } from "../../mailbox/channel-protocol.ts";
 import { PrivateJob } from "../../private/private-job.ts";
 import { isPrivate } from "../../private/spec.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { decodeOutputsBundle, type TaskResult as Outcome } from "../../storage/codec/outputs-bundle.ts";
 import type { Job } from "../job.ts";
+import { channelOf } from "../track/stream-link.ts";
 import { labWorkers } from "./lab.ts";
 import { Peer } from "./peer.ts";
 import type { StreamTask } from "./types.ts";

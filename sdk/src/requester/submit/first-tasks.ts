@@ -4,6 +4,7 @@ import { mapAtOnce } from "../../concurrent.ts";
 import { describeError } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { lab } from "../../extensions/requester.ts";
 import { hasStoredOutput } from "../../files/stored-output.ts";
 import { plainLog } from "../../logs/lines.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
@@ -12,7 +13,6 @@ import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
 import { missingNetwork } from "../../runtimes/missing-network.ts";
 import { authorsOf } from "../pools/authors.ts";
 import { fitnessFor } from "../pools/fitness.ts";
-import { leasedBatches } from "../track/leases.ts";
 import { holdersOf, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed, type Progress } from "../track/progress.ts";
@@ -105,7 +105,7 @@ export class FirstTaskWatch implements JobGuard {
 
   /** The chain is read last, because a batch leaves the mailbox once it is claimed. */
   async #startedBatches(state: JobState): Promise<Set<bigint>> {
-    const leased = await leasedBatches(this.#job.client, state);
+    const leased = await lab.leasedBatches(this.#job.client, state);
     return new Set([...leased, ...(await this.#job.state()).batches.keys()]);
   }
 

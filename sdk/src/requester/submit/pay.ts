@@ -1,5 +1,4 @@
 import { sleep } from "../../abort.ts";
-import { drawAllowance } from "../../access/allowance.ts";
 import { isContract } from "../../client/account.ts";
 import { deposit, getPrepaid } from "../../client/actions/market/accounts.ts";
 import { fund, post, postWithPermit } from "../../client/actions/market/jobs.ts";
@@ -9,6 +8,7 @@ import type { Client } from "../../client/client.ts";
 import { signing, type WriteOptions, type Written } from "../../client/write.ts";
 import { isContractError } from "../../errors/contracts.ts";
 import { failure } from "../../errors/failure.ts";
+import { drawAllowance } from "../../extensions/client.ts";
 import { formatCon } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, sameAddress } from "../../protocol/primitives.ts";

@@ -1,14 +1,15 @@
 /** Reads the history of one task. Loaded on demand. */
+
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { answered } from "../../errors/revert.ts";
+import { lab } from "../../extensions/requester.ts";
 import { current, isBatchEvent, untouched } from "../../protocol/batch.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { type Explanation, sentence, type TimelineEntry, whyUnsolved } from "./explain.ts";
-import { leasedBatches } from "./leases.ts";
 import { isOver, type Stage, stageOf } from "./progress.ts";
 
 const READS_AT_ONCE = 8;
@@ -43,7 +44,7 @@ export async function explainTask(
   const now = await chainTime(client, signal);
   const recorded = stageOf(batch, now);
   const isOffered = recorded === "waiting" && !isOver(state, now);
-  const stage = isOffered && (await leasedBatches(client, state, signal)).includes(number) ? "claimed" : recorded;
+  const stage = isOffered && (await lab.leasedBatches(client, state, signal)).includes(number) ? "claimed" : recorded;
   return { task, batch, stage, waitsFor: waitsFor(stage, batch, state, now), timeline, paid: batch.paid ?? 0n };
 }
 

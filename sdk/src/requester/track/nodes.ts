@@ -1,14 +1,8 @@
-/** Which nodes of public fleets computed a job's results, and which of them were excluded since. */
-import { mapAtOnce } from "../../concurrent.ts";
-import { fetchExclusions } from "../../fleets/exclusion-list.ts";
-import { nodesIn, pseudonymOf, type TaskNodes } from "../../fleets/node-label.ts";
-import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
+import { nodesIn, type TaskNodes } from "../../protocol/node-label.ts";
+import type { ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
-import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { ExcludedNode, NodeExclusions } from "./node-exclusions.ts";
 import { type Candidate, candidatesOf, type TaskResult } from "./outputs.ts";
-
-const COORDINATORS_AT_ONCE = 8;
 
 /** What the coordinators of some jobs have published. */
 export interface KnownExclusions extends Pick<NodeExclusions, "unlisted"> {
@@ -39,28 +33,6 @@ export function nodesOfTasks(state: JobState): Map<number, string> {
   return nodes;
 }
 
-/** Asks only the storage services that the jobs themselves name, and none if no result names a node. */
-export async function fetchExcludedNodes(
-  chainId: number,
-  states: readonly JobState[],
-  signal: AbortSignal | undefined,
-): Promise<KnownExclusions> {
-  const nodes = new Map<string, Omit<ExcludedNode, "tasks">>();
-  const unlisted: Address[] = [];
-  await mapAtOnce(COORDINATORS_AT_ONCE, [...jobsByCoordinator(states)], async ([coordinator, jobs]) => {
-    const providers = [...jobs.values()].flatMap(({ hint }) => parseManifestUri(hint).providers);
-    const list = await fetchExclusions(providers, { chainId, coordinator }, signal);
-    if (list === undefined) unlisted.push(coordinator);
-    for (const [key, excludedAt] of list?.nodes ?? []) {
-      for (const jobId of jobs.keys()) {
-        const node = pseudonymOf(key, jobId);
-        nodes.set(node, { node, coordinator, excludedAt });
-      }
-    }
-  });
-  return { nodes, unlisted: unlisted.sort() };
-}
-
 /** The tasks of excluded nodes. @param nodeOfTask Pseudonyms by the index of the task. */
 export function excludedAmong(
   nodeOfTask: ReadonlyMap<number, string>,
@@ -74,18 +46,4 @@ export function excludedAmong(
     found.get(node)?.tasks.push(task);
   }
   return { nodes: [...found.values()], unlisted };
-}
-
-/** For each operator whose results name nodes, the jobs in which they do. */
-function jobsByCoordinator(states: readonly JobState[]): Map<Address, Map<JobId, JobState>> {
-  const jobs = new Map<Address, Map<JobId, JobState>>();
-  for (const state of states) {
-    for (const { assignments, count } of state.batches.values()) {
-      for (const { operator, hint } of assignments) {
-        if (jobs.get(operator)?.has(state.jobId) || nodesIn(hint, count) === undefined) continue;
-        jobs.set(operator, (jobs.get(operator) ?? new Map()).set(state.jobId, state));
-      }
-    }
-  }
-  return jobs;
 }

@@ -1,4 +1,5 @@
 /** Reads the signed results that a trusted lab's machines send to a job's mailbox. */
+
 import { toHex } from "@conun/vm";
 import { decodeBase64 } from "ethers";
 import { sleep } from "../../abort.ts";
@@ -9,27 +10,13 @@ import { LEASE_SECONDS, resultMessage, type SignedResult } from "../../mailbox/p
 import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
 import { untouched } from "../../protocol/batch.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type Address, type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
+import { type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
 import { bundleTree, decodeOutputsBundle } from "../../storage/codec/outputs-bundle.ts";
-import { type Candidate, type TaskResult, taskResults } from "./outputs.ts";
+import { taskResults } from "./outputs.ts";
+import type { StreamedBatch } from "./trusted-lab.ts";
 
 /** Results that arrive in quick succession share a request. */
 const PAUSE_MS = 100;
-
-export interface StreamedBatch extends Candidate {
-  readonly member: Address;
-  /** As signed: those of a private job are encrypted. */
-  readonly published: readonly TaskResult[];
-}
-
-/** What reading a job with fraud proofs needs to know of its trusted lab. */
-export interface TrustedLab {
-  /** In lower case. Other workers of the network may take the job too, and are checked as strangers. */
-  readonly members: ReadonlySet<string>;
-  readonly nameOf: (member: Address) => string;
-  /** Undefined if the reader has no use for results that the chain lacks. */
-  readonly receive: ((signal: AbortSignal) => AsyncIterable<StreamedBatch>) | undefined;
-}
 
 interface StreamedJob extends MailboxJob {
   readonly client: Client;

@@ -1,4 +1,7 @@
 /** How a job names the task stream that it belongs to: `docs/design/streams.md`. */
+
+import { id as hashText } from "ethers";
+import type { JobSpec } from "../../protocol/market.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 
 /** "stream" in ASCII, the stream's id, the channel, and the time of the posting. Six random bytes follow. */
@@ -28,4 +31,16 @@ export function streamOfSalt(salt: Hex): (StreamLink & { readonly at: number }) 
 export function streamKeyOf({ requester, salt }: { readonly requester: string; readonly salt: Hex }): Hex | undefined {
   const stream = streamOfSalt(salt);
   return stream && (`${requester.toLowerCase()}${stream.id}0000` as Hex);
+}
+
+/** The channel that a job announces. It covers the requester, so no other account can announce it. */
+export function channelOf({ requester, salt }: Pick<JobSpec, "requester" | "salt">): string | undefined {
+  const { id, channel } = streamOfSalt(salt) ?? {};
+  return channel && hashText(`CONUN channel 1 ${requester.toLowerCase()} ${id} ${channel}`);
+}
+
+export interface SealedTask {
+  readonly task: number;
+  /** The operator that has it, or the beginning of that address, in lower case. */
+  readonly holder: string;
 }

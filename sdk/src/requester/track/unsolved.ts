@@ -1,8 +1,8 @@
-import { wasStoppedByAdministrator } from "../../access/stopped-jobs.ts";
 import type { Client } from "../../client/client.ts";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { chainError } from "../../errors/revert.ts";
+import { wasStoppedByAdministrator } from "../../extensions/client.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { whyUnsolved } from "./explain.ts";
 import { progressOf } from "./progress.ts";

@@ -1,5 +1,5 @@
 import type { ResultLeaf } from "@conun/vm";
-import type { TaskNodes } from "../../fleets/node-label.ts";
+import type { TaskNodes } from "../../protocol/node-label.ts";
 import type { ResultRoot } from "../../protocol/primitives.ts";
 import type { TaskResult } from "../track/outputs.ts";
 

@@ -18,7 +18,7 @@ import { publishedLeafOf } from "../track/fetch-leaves.ts";
 import { nodesOfResult } from "../track/nodes.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
-import type { StreamedBatch, TrustedLab } from "../track/receive.ts";
+import type { StreamedBatch, TrustedLab } from "../track/trusted-lab.ts";
 import type { Arrival, Drawn } from "./arrival.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
 import { checksFor, requireConfidence } from "./confidence.ts";

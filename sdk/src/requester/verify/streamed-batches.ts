@@ -1,7 +1,7 @@
 import { type Address, type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import type { StreamedBatch, TrustedLab } from "../track/receive.ts";
+import type { StreamedBatch, TrustedLab } from "../track/trusted-lab.ts";
 import type { CheckOptions } from "./options.ts";
 
 interface Parts extends Pick<CheckOptions, "onConfirmed" | "onVerdict">, Pick<TrustedLab, "nameOf"> {

@@ -1,4 +1,4 @@
-import { LOAD_METHOD } from "../../access/methods.ts";
+import { LOAD_METHOD } from "../../protocol/own-chain.ts";
 import type { RpcPayload } from "../transport.ts";
 
 /** How the answers of members to a question are held against each other. */

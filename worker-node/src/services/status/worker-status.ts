@@ -1,9 +1,5 @@
 import type { ChainState } from "../../chain/follower.ts";
-import type { PublicStatus } from "../../fleet/public/pay/report.ts";
-import type { FleetStatus } from "../../fleet/status.ts";
 import type { HoldReason } from "../../idle/rules.ts";
-import type { PhoneStatus } from "../../phones/messages.ts";
-import type { ContainerStatus } from "../../runtime/containers.ts";
 import type { Unshown } from "../../strategy/duty.ts";
 import type { Exposure } from "../../strategy/exposure.ts";
 import type { WrongResult } from "../../strategy/wrong-result.ts";
@@ -13,6 +9,7 @@ import type { Undelivered } from "../duties/deliveries.ts";
 import type { Waiting } from "../duties/duties.ts";
 import type { WatchStatus } from "../watch/watcher.ts";
 import type { RefusalSummary } from "../work/refusal-book.ts";
+import type { ContainerStatus, FleetStatus, PhoneStatus, PublicStatus } from "./extension-status.ts";
 import type { ProfitStatus } from "./profit.ts";
 import type { Refutation } from "./refutations.ts";
 import type { ToldHold } from "./told-hold.ts";

@@ -19,7 +19,6 @@ import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
 import type { Leasing } from "./leasing.ts";
-import { withOutputFiles } from "./output-files.ts";
 import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts";
 
 /** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
@@ -34,10 +33,11 @@ type Continue = (tasks: readonly Task[]) => Continuation | undefined;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
-  Pick<Shared, "bundles" | "client" | "clock" | "config" | "delegation" | "journal" | "log" | "signal" | "wake"> & {
+  Pick<Shared, "bundles" | "clock" | "config" | "delegation" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
     readonly checkpoints: { attach(tasks: readonly Task[], draft: Draft, material: Material): readonly Task[] };
+    readonly withOutputFiles: (task: Task, draft: Draft) => Task;
     readonly leases: Pick<Leasing, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
@@ -159,7 +159,7 @@ export class BatchRunner extends Component<
       ? unknown
       : taskLogs
           .attach(checkpoints.attach(unknown, draft, material), draft, material)
-          .map((task) => withOutputFiles({ ...task, key: keyInJob(job, task.index) }, draft, this.parts));
+          .map((task) => this.parts.withOutputFiles({ ...task, key: keyInJob(job, task.index) }, draft));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => draft.taskStarted();

@@ -3,11 +3,11 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
 import { failure } from "../../../errors/failure.ts";
+import { hostPython } from "../../packages/conda-environment.ts";
 import { folderOnce, withFolder } from "../../packages/folders.ts";
 import type { Following } from "../../packages/progress.ts";
 import { runTool } from "../../packages/tools.ts";
 import { findUv, indexVariables } from "../../requirements/uv.ts";
-import { hostPython } from "../conda-install.ts";
 
 const VERSION = "2.9.0";
 const PYTHON = "3.12";

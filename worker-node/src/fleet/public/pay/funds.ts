@@ -1,7 +1,9 @@
 // The market pays the owner, and the worker has only the operator's key. A token allowance bridges the two.
+
 import { roughCon } from "@conun/cli-kit";
 import { type Address, type Client, getAllowance, getBalance, getCredit, sameAddress } from "@conun/sdk";
 import { max } from "@conun/sdk/internal";
+import type { PayoutProblem } from "../../../services/status/extension-status.ts";
 
 /** What the operator can take for payouts, in wei of CON. */
 export interface Funds {
@@ -11,11 +13,6 @@ export interface Funds {
   readonly balance: bigint;
   /** Earnings that the market still holds for the owner. */
   readonly credit: bigint;
-}
-
-export interface PayoutProblem {
-  readonly what: string;
-  readonly todo: string;
 }
 
 export async function readFunds(

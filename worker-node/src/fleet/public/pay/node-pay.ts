@@ -3,12 +3,12 @@ import { steadyNow } from "@conun/sdk/internal";
 import { type GasTariff, gasInCon, hasMembers } from "@conun/sdk/protocol";
 import { Component } from "../../../component.ts";
 import type { Service, Shared } from "../../../services/service.ts";
+import type { LiveFigures, PayoutProblem, PublicStatus } from "../../../services/status/extension-status.ts";
 import { admittedOf } from "../../out.ts";
 import type { NodeAccounts } from "../accounts.ts";
 import { Crediting } from "./crediting.ts";
-import type { PayoutProblem } from "./funds.ts";
 import { Payouts } from "./payouts.ts";
-import { exclusionsOf, type LiveFigures, type PublicStatus, totalsOf } from "./report.ts";
+import { exclusionsOf, totalsOf } from "./report.ts";
 import { minPayout } from "./schedule.ts";
 
 const RUN_MS = 2_000;

@@ -1,7 +1,7 @@
 import type { Shared } from "../../../services/service.ts";
+import type { LiveFigures } from "../../../services/status/extension-status.ts";
 import type { PublicFleet } from "../open.ts";
 import { NodePay } from "./node-pay.ts";
-import type { LiveFigures } from "./report.ts";
 
 /** For a coordinator, and for a worker that was one and still owes something. */
 export function openNodePay(shared: Shared, fleet: PublicFleet): NodePay {

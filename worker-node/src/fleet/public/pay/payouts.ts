@@ -3,9 +3,10 @@ import { max, sleep } from "@conun/sdk/internal";
 import { directLists } from "@conun/sdk/internal/node";
 import { Component } from "../../../component.ts";
 import type { Shared } from "../../../services/service.ts";
+import type { PayoutProblem } from "../../../services/status/extension-status.ts";
 import type { NodeAccounts } from "../accounts.ts";
 import { totalOf } from "./balance.ts";
-import { type Funds, type PayoutProblem, readFunds, shortfall } from "./funds.ts";
+import { type Funds, readFunds, shortfall } from "./funds.ts";
 import { type PayoutPlan, pauseMs, planPayout } from "./schedule.ts";
 import type { NextPayout } from "./store.ts";
 

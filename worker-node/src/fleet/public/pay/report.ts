@@ -1,37 +1,14 @@
 // What a coordinator's operator sees of its public nodes. Amounts in a status are wei of CON, as decimal text.
+
 import { type Columns, pairs, type Row, roughCon, table } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
-import type { OutSeat } from "../../out.ts";
+import type { OutSeat, PublicStatus } from "../../../services/status/extension-status.ts";
 import { BURN_ADDRESS, type NodeAccount, owedTo, totalOf } from "./balance.ts";
-import type { PayoutProblem } from "./funds.ts";
 import type { AccountStore } from "./store.ts";
 
 /** Nodes that `fleet` lists: so many of the top earners, and so many of the last excluded. */
 const LISTED = 20;
-
-export interface LiveFigures {
-  readonly connected: number;
-  /** Of those nodes, that can take tasks now. */
-  readonly threads: number;
-  /** Stake behind unchecked answers. With `loss`, it stays within `maxLoss`. */
-  readonly atRisk: string;
-  readonly loss: string;
-  readonly maxLoss: string;
-}
-
-export interface PublicStatus {
-  readonly accounts: number;
-  readonly excluded: number;
-  readonly pending: string;
-  readonly heldBack: string;
-  readonly due: string;
-  /** Forfeits of excluded nodes that are still to be burned. A status of an earlier release lacks it. */
-  readonly toBurn?: string | undefined;
-  /** Undefined unless the worker accepts public nodes. */
-  readonly live?: LiveFigures | undefined;
-  readonly problem?: PayoutProblem | undefined;
-}
 
 const nodesOf = (store: AccountStore): NodeAccount[] =>
   [...store.accounts.values()].filter(({ node }) => node !== BURN_ADDRESS);

@@ -3,13 +3,13 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { unpackTar } from "modern-tar";
 import { failure } from "../../errors/failure.ts";
-import { bunzip2 } from "../packages/bzip2.ts";
-import { download, type Location } from "../packages/download.ts";
-import { folderOnce } from "../packages/folders.ts";
-import { mirrorAt, urlIn } from "../packages/mirrors.ts";
-import { type Following, megabytes } from "../packages/progress.ts";
-import { runTool } from "../packages/tools.ts";
 import { satisfies } from "../requirements/versions.ts";
+import { bunzip2 } from "./bzip2.ts";
+import { download, type Location } from "./download.ts";
+import { folderOnce } from "./folders.ts";
+import { mirrorAt, urlIn } from "./mirrors.ts";
+import { type Following, megabytes } from "./progress.ts";
+import { runTool } from "./tools.ts";
 
 /** The first version that can skip the installation scripts of packages. */
 const VERSION = "2.9.0";

@@ -1,10 +1,10 @@
-import type { Client } from "../client/client.ts";
-import type { EventSpan } from "../client/events/get.ts";
-import { logRanges } from "../client/events/logs.ts";
-import { decodeLog, type EventSource, eventsIn } from "../client/events/source.ts";
-import { type ContractName, loadedContracts } from "../protocol/abi/contracts.ts";
-import type { ContractEvent } from "../protocol/events.ts";
-import type { Address } from "../protocol/primitives.ts";
+import { type ContractName, loadedContracts } from "../../protocol/abi/contracts.ts";
+import type { ContractEvent } from "../../protocol/events.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import type { Client } from "../client.ts";
+import type { EventSpan } from "./get.ts";
+import { logRanges } from "./logs.ts";
+import { decodeLog, type EventSource, eventsIn } from "./source.ts";
 
 /** An event of any contract of a deployment, told apart by `contract` and `name`. */
 export type DeploymentEvent = {

@@ -1,3 +1,16 @@
+// The tables of a storage service's database. Every service has all of them, so that its folder can join a group later.
+import { HOLD_TABLES } from "./files/hold-table.ts";
+import { JOB_TABLES } from "./job-book.ts";
+import { RECEIPT_TABLES } from "./receipt-book.ts";
+
+/** Tables of the inventory; empty outside of a group. */
+const INVENTORY_TABLES = `
+  CREATE TABLE changes (id TEXT PRIMARY KEY) WITHOUT ROWID;
+  CREATE TABLE inventory (shard INTEGER NOT NULL, id TEXT NOT NULL, mark INTEGER NOT NULL, copies INTEGER NOT NULL,
+    since INTEGER NOT NULL, due INTEGER, PRIMARY KEY (shard, id)) WITHOUT ROWID;
+  CREATE INDEX inventory_due ON inventory (due) WHERE due IS NOT NULL;
+`;
+
 /**
  * A sponsor is a job or a payout list on the chain, and `refs` is the content that it names. Amounts are in CON, and times in
  * milliseconds. Both tables are empty outside of a group that reads the chain.
@@ -26,3 +39,23 @@ export const FUNDING_TABLES = `
   INSERT INTO legacy_pins SELECT cid, until FROM pins;
   ALTER TABLE blocks ADD COLUMN client TEXT NOT NULL DEFAULT '';
 `;
+
+/** What each version of the database added; their number is in SQLite's user_version. */
+export const SCHEMA: readonly string[] = [
+  `
+  CREATE TABLE entries (key TEXT PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;
+  CREATE TABLE blocks (hash TEXT PRIMARY KEY, size INTEGER NOT NULL, added INTEGER NOT NULL) WITHOUT ROWID;
+  CREATE TABLE pins (cid TEXT PRIMARY KEY, size INTEGER NOT NULL, until INTEGER) WITHOUT ROWID;
+  CREATE TABLE pinned (cid TEXT NOT NULL, hash TEXT NOT NULL, PRIMARY KEY (cid, hash)) WITHOUT ROWID;
+  CREATE INDEX pinned_hash ON pinned (hash);
+`,
+  JOB_TABLES,
+  RECEIPT_TABLES,
+  `
+  CREATE INDEX pins_until ON pins (until) WHERE until IS NOT NULL;
+  CREATE INDEX blocks_added ON blocks (added);
+  ${INVENTORY_TABLES}`,
+  "CREATE TABLE surcharges (cid TEXT PRIMARY KEY, bytes INTEGER NOT NULL) WITHOUT ROWID;",
+  HOLD_TABLES,
+  FUNDING_TABLES,
+];

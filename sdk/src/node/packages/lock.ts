@@ -2,9 +2,9 @@ import { mkdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { sleep } from "../../abort.ts";
 import { touch } from "../last-use.ts";
-import { digestOf } from "../packages/download.ts";
-import type { Following } from "../packages/progress.ts";
 import { conunPaths } from "../paths.ts";
+import { digestOf } from "./download.ts";
+import type { Following } from "./progress.ts";
 
 const POLL_MS = 200;
 const HEARTBEAT_MS = 2_000;
