@@ -108,7 +108,7 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     const counts = { "2": /(?<=^0x\w+ +)\d+/gm, "2 checks passed": /\d+ checks? passed/g };
     expectShown(FLEET, (await operate(FLEET.command)).out, counts);
     const earnings = await operate(WORKER_EARNINGS.command);
-    expectShown(WORKER_EARNINGS, earnings.out, { "with 1 batches": /with \d+ batches/g });
+    expectShown(WORKER_EARNINGS, earnings.out, { "with 1 batch": /with \d+ batch(?:es)?/g });
     const spend = /conun job run PROGRAM .*/.exec(out)[0];
     const job = await pc.run(`${spend.replace("PROGRAM", PRIMES)} --input - --yes`, { input: "1000" });
     expectShown(SPEND, job.log + job.out);

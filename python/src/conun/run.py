@@ -281,7 +281,7 @@ class Run:
                     self._caller.warn(difference)
                 break
         if obstacle:
-            self._display.note(f"the local trial could not compare results: {obstacle}")
+            self._display.note(f"the comparison run could not compare results: {obstacle}")
 
     @property
     def _trial_decoder(self) -> Decoder:

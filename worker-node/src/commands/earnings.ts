@@ -1,4 +1,4 @@
-import { describePrices, describeSource, pairs, type Row, roughCon, withoutCursor } from "@conun/cli-kit";
+import { count, describePrices, describeSource, pairs, type Row, roughCon, withoutCursor } from "@conun/cli-kit";
 import { address, type Client, describeError, failure, History, type PastEarnings } from "@conun/sdk";
 import { getRewards, type Rewards } from "@conun/sdk/economy";
 import { recentText } from "../earnings/describe.ts";
@@ -107,15 +107,15 @@ function text(
   const head = pairs([
     ["owner", owner],
     ["operator", operator ?? "all"],
-    ["earned", `${roughCon(total.earned)} with ${total.batches} batches`],
+    ["earned", `${roughCon(total.earned)} with ${count(total.batches, "batch", "batches")}`],
     [
       "public nodes",
       toNodes === undefined
         ? undefined
         : `${roughCon(toNodes)} of that; ${roughCon(total.earned - toNodes)} are the owner's`,
     ],
-    ["slashed", `${roughCon(total.slashed)} for ${total.refuted} batches that were outvoted or proven wrong`],
-    ["penalties", `${roughCon(total.penalties)} for ${total.late} batches released or late`],
+    ["slashed", `${roughCon(total.slashed)} for ${count(total.refuted, "batch", "batches")} outvoted or proven wrong`],
+    ["penalties", `${roughCon(total.penalties)} for ${count(total.late, "batch", "batches")} released or late`],
     ["paid directly", direct === undefined ? undefined : `${roughCon(direct)} with settlements, all operators`],
     ["withdrawn", `${roughCon(withdrawn)} by the owner, all operators`],
     ["credited", `${roughCon(credit)}, not withdrawn yet`],
@@ -124,7 +124,9 @@ function text(
     ["rewards", rewards && describeRewards(rewards)],
     ["market pays", prices],
   ]);
-  const rows = Object.entries(jobs).map(([job, sum]): Row => [job, `${roughCon(sum.earned)}, ${sum.batches} batches`]);
+  const rows = Object.entries(jobs).map(
+    ([job, sum]): Row => [job, `${roughCon(sum.earned)}, ${count(sum.batches, "batch", "batches")}`],
+  );
   return rows.length === 0 ? head : `${head}\n\nBy job:\n${pairs(rows)}`;
 }
 

@@ -1,4 +1,4 @@
-import { duration, pairs, roughCon } from "@conun/cli-kit";
+import { count, duration, pairs, roughCon } from "@conun/cli-kit";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
 import { meteringOf } from "@conun/sdk/internal/pools";
 import { isMemberAddress } from "@conun/sdk/node";
@@ -169,7 +169,8 @@ async function summaryOf(
     const load = loadOf(batchRange(spec, 0n).count, task, spec.maxStepPrice);
     const best = reckonFewest({ spec, providerFee, claimsFirst: false }, load, basis, tariff);
     const loss = countsCosts(basis) ? judgeReckoning(best) : undefined;
-    if (picks.length === 0 && reason !== undefined) book.refused(job.id, refuse(reason, `${skipped[reason]} batches`));
+    if (picks.length === 0 && reason !== undefined)
+      book.refused(job.id, refuse(reason, count(skipped[reason], "batch", "batches")));
     else if (loss !== undefined) book.refused(job.id, loss);
     else book.accepted(job.id, {});
   }
@@ -219,7 +220,7 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
   const waits = pay.waiting.map(({ what, batches, nextAt }): [string, string] => {
     const left = (nextAt ?? 0) - Date.now() / 1000;
     const when = nextAt === undefined ? "" : left < 1 ? ", due now" : `, next in ${duration(left)}`;
-    return [`  ${what}`, `${batches} batches${when}`];
+    return [`  ${what}`, `${count(batches, "batch", "batches")}${when}`];
   });
   if (waits.length > 0) parts.push(`Pending pay:\n${pairs(waits)}`);
   if (pay.credit > 0n) {
@@ -231,7 +232,7 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
 }
 
 function refusalText({ reason, meaning, jobs, batches, examples }: RefusalSummary): string {
-  const counts = [jobs > 0 ? `${jobs} jobs` : "", batches > 0 ? `${batches} batches` : ""].filter(
+  const counts = [jobs > 0 ? count(jobs, "job") : "", batches > 0 ? count(batches, "batch", "batches") : ""].filter(
     (part) => part !== "",
   );
   const lines = examples.map(({ job, detail }) => `      ${job.slice(0, 12)}..  ${detail}`);

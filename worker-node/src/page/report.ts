@@ -1,5 +1,5 @@
 import { hostname } from "node:os";
-import { toNumber } from "@conun/cli-kit";
+import { count, toNumber } from "@conun/cli-kit";
 import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";
@@ -29,7 +29,9 @@ export function reportOf(
   const refusals = (live ? status.refusals : []).slice(0, REFUSALS).map(({ reason, meaning, jobs, batches }) => ({
     code: reason,
     what: meaning,
-    todo: [jobs > 0 ? `${jobs} jobs` : "", batches > 0 ? `${batches} batches` : ""].filter(Boolean).join(", "),
+    todo: [jobs > 0 ? count(jobs, "job") : "", batches > 0 ? count(batches, "batch", "batches") : ""]
+      .filter(Boolean)
+      .join(", "),
   }));
   return {
     name: hostname(),

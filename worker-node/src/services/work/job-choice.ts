@@ -1,3 +1,4 @@
+import { count } from "@conun/cli-kit";
 import type { JobSpec } from "@conun/sdk";
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
@@ -136,7 +137,7 @@ export class JobChoice extends Component<JobChoiceParts> {
     const mayBackUp = (batch: BatchView): boolean =>
       batch.status === "open" && !job.mine.has(batch.batch) && backupTurn(job, batch, options.now) !== undefined;
     if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
-      return refuse(most[0] as RefusalReason, `${most[1]} batches`);
+      return refuse(most[0] as RefusalReason, count(most[1], "batch", "batches"));
     }
     const known = preparer.known(job);
     return (known && this.lateRefusalOf(known)) ?? preparer.get(job);

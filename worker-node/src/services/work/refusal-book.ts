@@ -1,3 +1,4 @@
+import { count } from "@conun/cli-kit";
 import type { Hex } from "@conun/sdk";
 import { coverOf, type Reckoning } from "../../strategy/reckoning.ts";
 import { REFUSALS, type Refusal, type RefusalReason } from "../../strategy/refusal.ts";
@@ -69,7 +70,7 @@ export function summarise(jobs: readonly JobRefusals[]): readonly RefusalSummary
       const partly = jobs.filter((job) => job.reason === undefined && (job.batches[reason] ?? 0) > 0);
       const examples = [
         ...whole.map(({ job, detail }) => ({ job, detail })),
-        ...partly.map(({ job, batches }) => ({ job, detail: `${batches[reason]} batches` })),
+        ...partly.map(({ job, batches }) => ({ job, detail: count(batches[reason], "batch", "batches") })),
       ]
         .slice(-EXAMPLES)
         .reverse();

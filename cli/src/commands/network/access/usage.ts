@@ -41,7 +41,8 @@ async function reportOf(context: Context, { member, month }: UsageOptions): Prom
 }
 
 const conOf = (wei: string | null): string => (wei === null ? "" : formatCon(BigInt(wei)));
-const rounded = (value: number): string => String(Number(value.toPrecision(4)));
+const rounded = (value: number): string =>
+  value.toLocaleString("en", { maximumSignificantDigits: 4, useGrouping: false });
 
 /** Spreadsheets would turn a name such as 007, 1e5 or 3-4 into a number or a date, and run one that is a formula. */
 const nameCell = (name: string): string =>
