@@ -170,7 +170,7 @@ async function summaryOf(
     const best = reckonFewest({ spec, providerFee, claimsFirst: false }, load, basis, tariff);
     const loss = countsCosts(basis) ? judgeReckoning(best) : undefined;
     if (picks.length === 0 && reason !== undefined)
-      book.refused(job.id, refuse(reason, count(skipped[reason], "batch", "batches")));
+      book.refused(job.id, refuse(reason, count(skipped[reason] ?? 0, "batch", "batches")));
     else if (loss !== undefined) book.refused(job.id, loss);
     else book.accepted(job.id, {});
   }

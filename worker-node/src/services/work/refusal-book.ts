@@ -70,7 +70,7 @@ export function summarise(jobs: readonly JobRefusals[]): readonly RefusalSummary
       const partly = jobs.filter((job) => job.reason === undefined && (job.batches[reason] ?? 0) > 0);
       const examples = [
         ...whole.map(({ job, detail }) => ({ job, detail })),
-        ...partly.map(({ job, batches }) => ({ job, detail: count(batches[reason], "batch", "batches") })),
+        ...partly.map(({ job, batches }) => ({ job, detail: count(batches[reason] ?? 0, "batch", "batches") })),
       ]
         .slice(-EXAMPLES)
         .reverse();
