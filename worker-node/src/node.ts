@@ -19,6 +19,7 @@ import { Metrics } from "./monitor/metrics.ts";
 import { Monitor } from "./monitor/monitor.ts";
 import { leftOpen } from "./services/status/left-open.ts";
 import { SAFE_TO_SWITCH_OFF } from "./services/status/switch-off.ts";
+import type { WorkerStatus } from "./services/status/worker-status.ts";
 import { knownSpeed } from "./simulate/speed.ts";
 import { lockOperator } from "./store/lock.ts";
 import { Notes } from "./store/notes.ts";
@@ -72,6 +73,8 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   let ended: Promise<void> | undefined;
   let publicPort: PublicPort | undefined;
   let joinCode: string | undefined;
+  /** The status is read from the journal, which a stop closes. */
+  let last: WorkerStatus | undefined;
 
   const superseded = new AbortController();
   const onLeft = (): void => {
@@ -170,7 +173,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
       stopping.abort(why ?? new Error("the worker stops"));
       if (parts !== undefined) await Promise.all([stopParts(parts), parts.heartbeats.stop()]);
       await monitor.stop();
-      const last = parts?.reporter.state === "stopped" ? parts.reporter.status() : undefined;
+      last = parts?.reporter.state === "stopped" ? parts.reporter.status() : undefined;
       const told = alerts.stop(last, why && describeError(why).message);
       await keeper.close();
       lock.release();
@@ -212,7 +215,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const status = () => {
     if (parts === undefined) throw new Error("the worker was not started");
-    return parts.reporter.status();
+    return last ?? parts.reporter.status();
   };
   const outlook = (job: Hex) => parts?.outlooks.of(job) ?? new Map();
   return {

@@ -88,6 +88,7 @@ describe("a worker that was away", function () {
       first.status().commitments.filter(({ at }) => at !== undefined).length === 2 ? true : undefined,
     );
     await first.drain();
+    expect(first.status().commitments, "the status outlasts the journal").to.have.length(2);
     const left = /^2 results stay open until .*Z: start again before .*Z, or up to 20 CON can be lost$/;
     expect(lines.map(({ msg }) => msg).filter((msg) => left.test(msg))).to.have.length(1);
 
