@@ -91,7 +91,9 @@ class Fleet {
     const { address } = JSON.parse(readFileSync(join(other.env.CONUN_CONFIG_DIR, "wallet.json"), "utf8"));
     await this.run(`conun wallet fund 0x${address} --amount 5000`);
     await other.run(`conun-worker stake setup ${STAKE} --wallet-password-file password --yes`, { env });
-    await other.start("conun-worker start", { env: { ...env, CONUN_RUN_MODE: "always" } }).line();
+    const worker = other.start("conun-worker start", { env: { ...env, CONUN_RUN_MODE: "always" } });
+    await worker.line();
+    return worker;
   }
 
   /** @returns The address of a node that runs the real program of that release. */
@@ -210,8 +212,10 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
   });
 
   it("leaves the rest of the job on hold to another worker", async () => {
-    await fleet.startOtherWorker();
+    const other = await fleet.startOtherWorker();
     await fleet.expectRightResults(large);
+    // It would take the later jobs before the fleet's nodes have computed them.
+    await other.end();
   });
 
   it("has `job get` name the node's results in an earlier job, until they are recomputed", async () => {
