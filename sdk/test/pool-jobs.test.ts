@@ -136,7 +136,7 @@ describe("jobs in a pool", function () {
         const error = await refusal(scene.conun.map(large, ["1"], { pool, limits: { memoryBytes: 9 * 2 ** 30 } }));
         expect(error.code).to.equal("POOL_UNFIT");
         for (const reason of [
-          "1 worker has containers off",
+          "1 worker has containers off or broken",
           "2 workers have fewer than 8 threads",
           "2 workers have less than 9 GiB of memory",
           "1 worker has NVIDIA driver 550 (CUDA 13 needs 580)",

@@ -266,7 +266,9 @@ describeWithEngines("the web app of a lab", () => {
     const command = await adasPage.getByText(/^conun job get 0x/).textContent();
     await ada.run(`${command} --early --out again`);
     expect(readFileSync(join(ada.folder, "again", "2.out"), "utf8").trim()).to.equal("3");
-    expect((await ada.run(`conun job describe ${idOn(adasPage)}`)).out).to.match(/state +closed/);
+    expect((await ada.run(`conun job describe ${idOn(adasPage)}`)).out).to.match(
+      /state +closed; all its tasks are done/,
+    );
     await adasPage.goto("about:blank");
   });
 

@@ -170,8 +170,8 @@ class Display:
             # A plan is new if it has other rows, as with long tasks or warnings, or another order of magnitude.
             rows = re.findall(r"(?m)^\S+", text)
             self._print_once(text, f"{len(str(job.total))} {rows}")
-        elif text.startswith("warning: posting anyway") and not self._is_wanted:  # the reasons are in the plan
-            self.note(text + job.plan)
+        elif text.startswith("warning: posting anyway"):  # the reasons are in the plan
+            self.note(text.removesuffix(" (--yes)") + ("" if self._is_wanted else job.plan))
         else:
             self.note(text)
 

@@ -47,7 +47,7 @@ export const sdkErrors = {
     ],
     POOL_UNFIT: [
       "No worker of the pool can run the job, so nothing was paid.",
-      "Ask for less, add members, or have an owner turn containers on. `conun status` and `conun pool show` list what the workers offer, such as memory and mounts.",
+      "Ask for less, add members, or have an owner turn containers on or repair them with `conun-worker doctor`. `conun status` and `conun pool show` list what the workers offer, such as memory and mounts.",
     ],
     TRIAL_FAILED: [
       "A container job was cancelled, because its first tasks all failed.",

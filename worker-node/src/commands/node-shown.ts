@@ -1,4 +1,5 @@
 import { duration, pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit";
+import { LOCAL_CHAIN_ID } from "@conun/sdk";
 import type { NodeRecord } from "../fleet/public/node-record.ts";
 import type { FleetOutlook, Statement, Terms } from "../fleet/public/protocol.ts";
 import { typed } from "../installation/commands.ts";
@@ -40,8 +41,9 @@ export const earnedText = ({ earned, heldBack, paid }: Statement): string =>
 
 /** Flags, so that the user's own wallet and network stay as they are. */
 export function spendText({ terms: { network }, wallet }: NodeRecord): string {
-  const command = typed(["conun", "job", "run", "PROGRAM", "--network", network.url ?? "NAME", "--wallet", wallet]);
-  const where = network.url === undefined ? `, on the network with chain id ${network.chainId}` : "";
+  const known = network.url ?? (network.chainId === LOCAL_CHAIN_ID ? "local" : undefined);
+  const command = typed(["conun", "job", "run", "PROGRAM", "--network", known ?? "NAME", "--wallet", wallet]);
+  const where = known === undefined ? `, on the network with chain id ${network.chainId}` : "";
   return `To spend what was paid${where}:\n  ${process.env[SYSTEM_VARIABLE] ? "sudo " : ""}${command}`;
 }
 

@@ -1,4 +1,4 @@
-import { duration, pairs, type Row, roughCon } from "@conun/cli-kit";
+import { count, duration, pairs, type Row, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
 import { someNames } from "@conun/sdk/internal/status";
 import { exposureText } from "../cli/exposure.ts";
@@ -95,9 +95,13 @@ function containersText(status: ContainerStatus): string {
   const gib = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
   const gpus = status.gpus.map(({ model, memory }) => `${model} (${gib(memory)})`);
   const mounts = (status.mounts ?? []).map((name) => `/mnt/${name}`);
-  const offer = [`on: ${status.platform}`, `${status.threads} threads`, gib(status.memory), ...gpus, ...mounts].join(
-    ", ",
-  );
+  const offer = [
+    `on: ${status.platform}`,
+    count(status.threads, "thread"),
+    gib(status.memory),
+    ...gpus,
+    ...mounts,
+  ].join(", ");
   const problems = [...(status.gpuProblems ?? []), ...(status.mountProblems ?? [])];
   return problems.length > 0 ? `${offer}. ${problems.join(" ")}` : offer;
 }

@@ -38,7 +38,7 @@ function inputObstacle(bytes: number, { inputs }: ContainerCapacity): string | f
 }
 
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
-  if (offer === undefined) return ["containers off"];
+  if (offer === undefined) return ["containers off or broken"];
   const { threads, gpus, gpuMemoryBytes, gpuMaker } = traits.resources;
   const { diskBytes = 0, inputBytes } = traits;
   const usable = offer.gpus.filter((gpu) => suits(makerOfOffered(gpu, offer), gpuMaker));

@@ -32,7 +32,10 @@ export class Silence
     try {
       const receipt = await requirePledges(client, { allotmentId, signal });
       if (receipt === undefined) return;
-      log.info({ allotmentId, tx: receipt.hash }, "set up so that nobody gains from merely asking for its results");
+      log.info(
+        { allotmentId, tx: receipt.hash },
+        "registered that a challenger must commit to the right result to earn a reward",
+      );
     } catch (error) {
       if (signal.aborted) return;
       this.#notBefore.set(allotmentId, clock.mined() + AGAIN);

@@ -117,7 +117,7 @@ export async function inviteCommand(context: Context, typed: string, options: Te
 export async function revokeCommand(context: Context, typed: string, options: MemberOption): Promise<void> {
   const { folder, closed, name, user } = await administer(context, options, typed);
   if (user === undefined) throw unknownUser(name);
-  const text = `The invitation of "${name}" is revoked.${closed ? "" : " The network is open, so it needs none."}`;
+  const text = `The invitation of "${name}" is revoked.${closed ? " Any jobs of this user are stopped, and any of its machines removed." : " The network is open, so it needs none."}`;
   await record(context, folder, revocationOf(name), { name }, text);
 }
 

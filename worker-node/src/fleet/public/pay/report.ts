@@ -1,6 +1,6 @@
 // What a coordinator's operator sees of its public nodes. Amounts in a status are wei of CON, as decimal text.
 
-import { type Columns, pairs, type Row, roughCon, table } from "@conun/cli-kit";
+import { type Columns, count, pairs, type Row, roughCon, table } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import type { OutSeat, PublicStatus } from "../../../services/status/extension-status.ts";
@@ -65,7 +65,7 @@ const COLUMNS: Columns<NodeAccount> = {
   owed: (account) => roughCon(owedTo(account)),
   paid: ({ paid }) => roughCon(paid),
   record: ({ checksPassed, excludedFor }) =>
-    excludedFor === undefined ? `${checksPassed} checks passed` : `excluded: ${excludedFor}`,
+    excludedFor === undefined ? `${count(checksPassed, "check")} passed` : `excluded: ${excludedFor}`,
 };
 
 export function publicText(status: PublicStatus, nodes: readonly NodeAccount[]): string {
