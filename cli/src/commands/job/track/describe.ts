@@ -136,12 +136,11 @@ function progressRows(state: JobState, { leases, names, now, mayRun }: Circumsta
   const actual = names.withStop(state);
   const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
   const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
-  const settled = batchesOf(state).filter(({ status }) => status === "settled");
-  const isDone = settled.reduce((tasks, batch) => tasks + batch.count, 0) === Number(state.spec.taskCount);
-  const closed = isDone ? "closed; all its tasks are done" : "closed";
+  const tasks = taskCounts(actual, now, leases);
+  const closed = tasks.done === tasks.total ? "closed; all its tasks are done" : "closed";
   return [
     ["state", state.closed ? closed : actual.closed ? "stopped by the administrator or in the web app" : "open"],
-    ["progress", progressText(taskCounts(actual, now, leases), mayRun ? "running or waiting" : "waiting")],
+    ["progress", progressText(tasks, mayRun ? "running or waiting" : "waiting")],
     ["leased batches", leased.join(", ") || undefined],
   ];
 }
