@@ -19,9 +19,13 @@ const oldest = ["chrome111", "firefox115", "safari16.4"];
 
 /**
  * What so many pages need comes in one file: compressed together it is smaller than by itself, for each of them. The front
- * page has no use for the wallet's words.
+ * page has no use for the wallet's words and dialogs, or for the copy button.
  */
-const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet)/, minShareCount: 20 };
+const shared = {
+  name: "shared",
+  test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet|wallet[\\/](failure|modal)|parts[\\/]copy)/,
+  minShareCount: 20,
+};
 
 /** The same of small things that the front page has from others. */
 const small = {
