@@ -1,6 +1,5 @@
 import type { AbortOptions } from "../storage/storage.ts";
 
-/** @internal */
 export interface CheckpointName {
   /** A hash of the task's program and input, in hexadecimal. */
   readonly name: string;
@@ -8,20 +7,20 @@ export interface CheckpointName {
   readonly secret: string | undefined;
 }
 
-/** @internal `progress` is the running time at a copy's save, in seconds. */
+/** `progress` is the running time at a copy's save, in seconds. */
 export interface LocalCheckpoint extends CheckpointName {
   readonly path: string;
   readonly progress: number;
 }
 
-/** @internal Asks for the newest copy whose progress lies between two values. */
+/** Asks for the newest copy whose progress lies between two values. */
 export interface CheckpointRequest extends CheckpointName, AbortOptions {
   readonly after: number;
   readonly before: number;
   readonly path: string;
 }
 
-/** @internal Where other machines find the copies of one task's checkpoint. */
+/** Where other machines find the copies of one task's checkpoint. */
 export interface CheckpointStore {
   /** @returns Whether a copy was downloaded. */
   fetch(request: CheckpointRequest): Promise<boolean>;

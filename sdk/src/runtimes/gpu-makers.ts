@@ -15,7 +15,7 @@ export const makerOfGpu = (gpu: { readonly device: string; readonly model: strin
 
 /** Of a card in a profile. Earlier releases publish no makers. */
 export const makerOfOffered = (
-  { maker, model }: ContainerCapacity["gpus"][number],
+  { maker, model }: { readonly maker?: string | undefined; readonly model: string },
   { nvidia }: Pick<ContainerCapacity, "nvidia">,
 ): string | undefined => maker ?? makerOfModel(model) ?? (nvidia && "NVIDIA");
 
