@@ -14,11 +14,10 @@ import type { JobView } from "../types/job-view.ts";
 const RESERVED_SLOTS = 2n;
 
 /** A backup has its job's batches, limits and prices, so that the same workers accept it. */
-export function backupSettings({ id, spec }: JobView, { isDeterministic }: ProgramTraits, tasks: number): MapOptions {
+export function backupSettings({ spec }: JobView, { isDeterministic }: ProgramTraits, tasks: number): MapOptions {
   const { steps } = spec.limits;
   const seconds = Number(steps) / Number(ORDINARY_STEPS);
   return {
-    name: `Backups of ${id}`,
     batchSize: spec.batchSize,
     bond: spec.bond,
     limits: { steps },

@@ -26,6 +26,14 @@ const LEAST_MARGIN = 2n;
 const BESIDE = { margin: 10n, leastSeconds: 60 } as const;
 /** Checks that take this long together share a batch: the transactions of a second one would take as long. */
 const SHORT_BATCH_SECONDS = 1.5;
+/** How a job is named, before "of" and the name or id of the job that it belongs to. */
+const TITLES: Record<CheckRecord["purpose"], string> = {
+  check: "Spot checks",
+  tiebreak: "Spot checks",
+  redo: "Redone tasks",
+  backup: "Backups",
+  trial: "Trial",
+};
 
 /** Plans a job with these settings beside those of the job that it belongs to. */
 type Planner = (settings: MapOptions) => Promise<CostEstimate & { readonly options: MapOptions }>;
@@ -64,7 +72,7 @@ export class CheckTerms {
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
     const isBackup = record.purpose === "backup";
-    const parentName = shortLine(await sameName(job, signal), 80);
+    const name = `${TITLES[record.purpose]} of ${shortLine(await sameName(job, signal), 80) || job.id}`;
     const plan: Planner = async (settings) => {
       const options = sameSettings(job.spec, {
         ...settings,
@@ -72,7 +80,7 @@ export class CheckTerms {
         maxFeePerGas: this.#maxFeePerGas,
         signal,
         exclude,
-        name: parentName && `${isBackup ? "Backup" : "Check"} of ${parentName}`,
+        name,
         description: encodeRecord(record),
       });
       return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
@@ -92,7 +100,7 @@ export class CheckTerms {
     const limits = [BESIDE.margin, LEAST_MARGIN].map((margin) =>
       min(job.spec.limits.steps, max(BigInt(BESIDE.leastSeconds * stepsPerSecond), margin * longestOf(state))),
     );
-    return [...new Set(limits)].map((steps) => this.#settingsOf(record, batchSize, steps));
+    return [...new Set(limits)].map((steps) => this.#settingsOf(batchSize, steps));
   }
 
   /** @returns The first choice that can be paid, with its budget; undefined if the money is short. */
@@ -122,8 +130,7 @@ export class CheckTerms {
     planner: Planner,
     prepaid: boolean,
   ): Promise<MapOptions | undefined> {
-    const plan = (batchSize: number, steps: bigint): ReturnType<Planner> =>
-      planner(this.#settingsOf(record, batchSize, steps));
+    const plan = (batchSize: number, steps: bigint): ReturnType<Planner> => planner(this.#settingsOf(batchSize, steps));
     const { steps } = this.#pool.job.spec.limits;
     let planned = await plan(await this.#batchSizeOf(record, state), steps);
     let left = await this.#left(prepaid);
@@ -141,10 +148,8 @@ export class CheckTerms {
     return left < planned.worstCase ? undefined : { ...planned.options, budget: min(left, planned.tiedUp) };
   }
 
-  #settingsOf({ purpose }: CheckRecord, batchSize: number, steps: bigint): MapOptions {
-    const { id, spec } = this.#pool.job;
-    const name = `${purpose === "redo" ? "Redone tasks" : "Spot checks"} of ${id}`;
-    return { name, batchSize, limits: { steps }, price: { stepPrice: spec.maxStepPrice } };
+  #settingsOf(batchSize: number, steps: bigint): MapOptions {
+    return { batchSize, limits: { steps }, price: { stepPrice: this.#pool.job.spec.maxStepPrice } };
   }
 
   async #batchSizeOf({ purpose, tasks }: CheckRecord, state: JobState): Promise<number> {
