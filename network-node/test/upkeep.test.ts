@@ -90,6 +90,7 @@ describeWithEngines("keeping a network of two members", () => {
       .and.not.match(/key|secret|priv_validator|cs\.wal/);
     expect((await run(...snapshot, "--yes")).stderr).to.contain("is there already");
     await first.founded(signal);
+    expect(first.health.status().isCatchingUp, "a restored validator starts only if the others say so").to.equal(false);
     await pay();
     expect(first.chain.crashes).to.equal(0);
   });

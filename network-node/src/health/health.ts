@@ -88,15 +88,22 @@ export class Health {
     };
   }
 
+  /** Asks the chain now, so that `status` tells other members the same from then on. */
+  async isCaughtUp(): Promise<boolean> {
+    const chain = this.#options.chain.current;
+    if (chain !== undefined && chain !== this.#run.chain) this.#run = { chain, since: steady() };
+    this.#isCaughtUp = (await chain?.isCaughtUp()) === true;
+    return this.#isCaughtUp;
+  }
+
   /** Looks at its own machine now, and at the rest if that is due. */
   async look(): Promise<void> {
     const { folder, chain: supervised, crashes, group } = this.#options;
     const { settings } = folder;
     const { signal } = this.#ending;
     const chain = supervised.current;
-    if (chain !== undefined && chain !== this.#run.chain) this.#run = { chain, since: steady() };
+    await this.isCaughtUp();
     this.#run.engines ??= chain && (await readVersions(settings, chain.rpc).catch(() => undefined));
-    this.#isCaughtUp = (await chain?.isCaughtUp()) === true;
     this.#connected = (await readConnected(settings, this.#others())).map(({ account }) => account);
     this.#disk = await readDisk(folder.path);
     for (const [name, count] of Object.entries({ chain: supervised.crashes, ...crashes() })) {

@@ -120,14 +120,14 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     startStorage(folder, roster, { network, isOpen, guard, logger, signal });
   const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
+  const crashes = (): Record<string, number> => ({ storage: storage.crashes, index: index?.crashes() ?? 0 });
+  const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
+  started.defer(() => health.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
-    while (!access.wasRead || !(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
+    while (!access.wasRead || !(await health.isCaughtUp())) await sleep(100, undefined, { signal });
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
-  const crashes = () => ({ storage: storage.crashes, index: index?.crashes() ?? 0 });
-  const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
-  started.defer(() => health.stop());
   const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));
   started.defer(() => monitor.stop());
   const status = () => health.status();
