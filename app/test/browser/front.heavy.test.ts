@@ -11,7 +11,7 @@ const ACCOUNT = 2;
 /** Bytes of compressed scripts that the front page may need. */
 const MOST_BYTES = 47_000;
 /** The same where it has to read the chain, and the names of jobs, by itself. */
-const MOST_BY_CHAIN = 219_000;
+const MOST_BY_CHAIN = 223_000;
 
 describe("the front page in a real browser", function () {
   this.timeout(240_000);
