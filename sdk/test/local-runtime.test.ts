@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { program as assemble } from "../../vm/test/lib/programs.ts";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
+import { nodePreparer } from "../src/node/scripts/preparer.ts";
 
 const limits = { steps: 10n ** 12n, pages: 64, outputBytes: 100 };
 const task = (turns: number) => ({ program: pin(mixer), region: inputRegion({ stdin: mixerInput(turns, 1) }), limits });
@@ -34,6 +35,17 @@ describe("the default runtime in Node", function () {
     if (runtime.threads > 1) expect(await runtime.run(task(10))).to.include({ kind: "halted" });
     await runtime.stop();
     expect(await other).to.include({ name: "AbortError" });
+  });
+
+  it("runs a snapshot's preparation in this thread where no sandboxed process starts, as on Node 20", async () => {
+    const { execPath } = process;
+    const { region } = task(1000);
+    process.execPath = "/bin/false";
+    try {
+      expect(essence(await nodePreparer().run(mixer, region, limits))).to.deep.equal(essence(expected(task(1000))));
+    } finally {
+      process.execPath = execPath;
+    }
   });
 
   it("lets Node exit without being stopped", async () => {
