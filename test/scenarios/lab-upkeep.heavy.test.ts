@@ -87,7 +87,8 @@ describeWithEngines("a lab's default network and pool", () => {
       "steps.toml",
       `lines = "limits"\n[[step]]\nprogram = "${at("examples/primes/primes.wasm")}"\nprivate = true\n`,
     );
-    expect((await laptop.run("conun pipeline run steps.toml --yes")).log).to.contain("trust in pool lab; private");
+    const { log } = await laptop.run("conun pipeline run steps.toml --yes --verbose");
+    expect(log).to.contain("trust in pool lab; private");
   });
 
   it("let the validator's folder stand in for an invitation, and the administrator add a member by hand", async () => {
