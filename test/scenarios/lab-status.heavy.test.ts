@@ -54,5 +54,7 @@ describe("the status of a lab", function () {
     await pc2.end();
     expect(await shown(bob, "status")).to.match(/pc1 +draining .*\npc2 +off for .*\n\nno job is waiting or running/);
     expect(await shown(bob, "pool show lab")).to.match(/\(pc2\)\n +status +off \(stopped/);
+    const ownStatus = async () => (await lab.computer("pc1").run("conun-worker status")).out;
+    await until("its owner reads why", async () => /new work +none, because the administrator/.test(await ownStatus()));
   });
 });

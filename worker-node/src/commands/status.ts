@@ -112,6 +112,11 @@ function jobsText({ jobsInHand = [] }: WorkerStatus): string | undefined {
   );
 }
 
+function newWorkText({ drained, finishing }: WorkerStatus): string | undefined {
+  if (drained) return "none, because the administrator has drained this machine";
+  return finishing ? "none, until `conun-worker resume` or the next start" : undefined;
+}
+
 function statusText({ running, pid, operator, status, stuck, active }: LocalState, isLab: boolean): string {
   const head: Row[] = [
     ["operator", isLab ? undefined : (operator ?? "none")],
@@ -137,7 +142,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
         ? `${run?.hold === undefined ? status.state : "resting"}, as of ${ago}`
         : `${ended}; the values below are from that time`,
     ],
-    ["new work", running && status.finishing ? "none, until `conun-worker resume` or the next start" : undefined],
+    ["new work", running ? newWorkText(status) : undefined],
   ];
   const workRows: Row[] = [
     ["tasks", running ? run && runText(run) : undefined],

@@ -118,6 +118,7 @@ export class Reporter
       state: this.state,
       works,
       finishing: this.parts.windDown.isFinishing || undefined,
+      drained: this.parts.directory.machine?.isDraining || undefined,
       isLab: this.parts.directory.isLab || undefined,
       startedAt,
       updatedAt: Date.now(),

@@ -35,6 +35,8 @@ export interface WorkerStatus {
   readonly works: boolean;
   /** Set while it takes no new work because of `conun-worker finish`. */
   readonly finishing?: true | undefined;
+  /** Set while it takes no new work because of `conun network drain`. */
+  readonly drained?: true | undefined;
   /** Set on a closed network with its own pool. */
   readonly isLab?: true | undefined;
   /** Unix milliseconds. */
