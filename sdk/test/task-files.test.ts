@@ -38,8 +38,8 @@ describe("the files of container tasks", function () {
     const file = await absent("a");
     const decoded = (...paths) =>
       decodeFileList(encodeFileList({ files: paths.map((path) => [path, file]), folders: [] }));
-    expect(decoded("a", "a.b/c", "-r", "__proto__", "chr1:5").files).to.have.length(5);
-    for (const path of ["", "/a", "a/", "..", "a/../../b", "a\\b", "a\nb", "x".repeat(256)])
+    expect(decoded("a", "a.b/c", "-r", "__proto__", "chr1:5", "a\\b").files).to.have.length(6);
+    for (const path of ["", "/a", "a/", "..", "a/../../b", "a\nb", "x".repeat(256)])
       expect(decoded(path), path).to.equal(undefined);
     expect(decoded("a", "a")).to.equal(undefined);
     expect(decoded("a", "a.b", "a/b")).to.equal(undefined);
@@ -73,10 +73,9 @@ describe("the files of container tasks", function () {
       for (const name of names) writeFileSync(Buffer.from(`${sent}/${name}`, "latin1"), "");
       return new TaskFiles(() => undefined).listOf({ files: { x: sent } }, () => 0);
     };
-    const names = [".conun-notes", "CON", "a.", "a:b", "b ", "con", "n".repeat(255)];
+    const names = [".conun-notes", "CON", "a.", "a:b", "a\\b", "b ", "con", "n".repeat(255)];
     const { files } = await listed(...names, ".conun-0123.partial");
     expect(files.map(([name]) => name).sort()).to.eql(names.map((name) => `x/${name}`));
-    await rejects(listed("a\\b"), /"x\/a\\b" cannot be the name/);
     await rejects(listed("a\n\xc2\x9b"), /"x\/a\\x0A\\xC2\\x9B" cannot be the name/);
     await rejects(listed("a\xff"), /a\\xff is not encoded in UTF-8/);
   });

@@ -23,8 +23,8 @@ export const isOutputPath = (path: string): boolean =>
   encodeName(path).length <= MAX_PATH_BYTES &&
   path.split("/").every((name) => encodeName(name).length <= MAX_NAME_BYTES);
 
-/** Whether workers of every release accept a path for an input file. */
-export const isFilePath = (path: string): boolean => !/[\\\p{Cc}\p{Cs}]/u.test(path) && isOutputPath(path);
+/** Whether workers accept a path for an input file. Containers run only on Linux, where a backslash separates nothing. */
+export const isFilePath = (path: string): boolean => !/[\p{Cc}\p{Cs}]/u.test(path) && isOutputPath(path);
 
 /** A path that occurs twice, or also as the folder of another. */
 export function clashIn(paths: readonly string[]): string | undefined {

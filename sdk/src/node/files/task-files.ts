@@ -56,7 +56,7 @@ function requireNames(names: readonly string[]): void {
     throw invalid(`A task has ${names.length} input files; the limit is ${MAX_FILES}.`, "Pack them into an archive.");
   const bad = names.find((name) => !isFilePath(name));
   if (bad !== undefined) {
-    const hint = "Use a relative path without `..`, backslashes and control characters.";
+    const hint = "Use a relative path without `..` and control characters.";
     throw invalid(`"${printableName(bad.slice(0, 200))}" cannot be the name of a task's file.`, hint);
   }
   const clash = clashIn(names);
