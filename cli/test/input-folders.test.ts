@@ -35,30 +35,31 @@ describe("what a job's inputs include and skip", () => {
 
   for (const kind of ["inputs", "folder"]) {
     describe(`with ${kind === "inputs" ? "--inputs" : "a folder"}`, () => {
-      it("uses linked files, and names links that leave the folder or are broken", async () => {
+      it("uses linked files, and names links that leave the folder, and refuses broken ones", async () => {
         await write({ "in/a.txt": "10", "store/b.txt": "100", "in/c.txt": "1000" });
         await symlink("../store/b.txt", path("in/b.txt"));
-        await symlink("../unmounted/d.txt", path("in/d.txt"));
         await symlink("a.txt", path("in/e.txt"));
-        await symlink("f.txt", path("in/f.txt"));
         expect(await opened({ [kind]: path("in") })).to.deep.equal({
           contents: ["10", "100", "1000", "10"],
-          notes: [
-            "warning: skipped broken links: in/d.txt, in/f.txt",
-            "warning: files outside in are uploaded through links: in/b.txt -> store/b.txt",
-          ].join("\n"),
+          notes: "warning: files outside in are uploaded through links: in/b.txt -> store/b.txt",
         });
+        await symlink("../unmounted/d.txt", path("in/d.txt"));
+        await symlink("f.txt", path("in/f.txt"));
+        await symlink("user@host.123", path("in/.#a.txt"));
+        expect((await failureOf({ [kind]: path("in") })).message).to.match(/lead nowhere: \S*d\.txt, \S*f\.txt\.$/);
       });
 
       it("names the pipes, links to folders and backups that it skips, and keeps hidden files", async () => {
-        await write({ "in/.hidden": "1", "in/data~": "2", "in/.conun-0123456789abcdef.tmp": "3", "store/b": "4" });
-        await symlink("../store", path("in/more"));
+        await write({ "in/.hidden": "1", "in/data~": "2", "in/.conun-0123456789abcdef.tmp": "3" });
+        await symlink(".", path("in/more"));
         execFileSync("mkfifo", [path("in/pipe")]);
         const { contents, notes } = await opened({ [kind]: path("in") });
         expect(contents).to.deep.equal(["1"]);
         expect(notes.split("\n")).to.have.members([
           "skipped system, lock and backup files: in/.conun-0123456789abcdef.tmp, in/data~",
-          "warning: skipped links to folders: in/more",
+          kind === "inputs"
+            ? "warning: skipped subfolders (to include them, give the folder without --inputs): in/more"
+            : "skipped links to folders that are inside the folder anyway: in/more",
           "warning: skipped pipes, sockets and devices: in/pipe",
         ]);
       });
@@ -104,8 +105,8 @@ describe("what a job's inputs include and skip", () => {
     await write({ "in/a": "1", "in/more/b": "2" });
     expect((await opened({ inputs: path("in") })).notes).to.match(/^warning: skipped subfolders .*: in\/more$/);
     await mkdir(path("links"));
-    await symlink("../unmounted/a", path("links/a"));
-    expect((await failureOf({ folder: path("links") })).message).to.contain("no files; skipped broken links");
+    await symlink("../in/more", path("links/a"));
+    expect((await failureOf({ folder: path("links") })).message).to.match(/lead to folders elsewhere: \S*links.a\.$/);
   });
 
   it("names the folders of the targets if there are many links", async () => {

@@ -13,8 +13,8 @@ import { RENAMED_LOG } from "../results/renamed-files.ts";
 import { placeOf, unreadable } from "./place.ts";
 import { listed } from "./reading.ts";
 
-/** Lock files of office programs. */
-const LOCK = /^(~\$|\.~lock\.)/;
+/** Lock files of office programs and Emacs. */
+const LOCK = /^(~\$|\.~lock\.|\.#)/;
 /** What Windows and macOS keep at the root of a drive. */
 const OF_DRIVE = /^(\$RECYCLE\.BIN|System Volume Information|\.fseventsd|\.TemporaryItems)$/i;
 /** The default names of result folders. */
@@ -29,8 +29,6 @@ const byName = (a: string, b: string) => natural.compare(a.normalize(), b.normal
 
 /** What is reported about entries, by the reason. */
 const WARNINGS = {
-  broken: "skipped broken links",
-  linkedFolder: "skipped links to folders",
   special: "skipped pipes, sockets and devices",
   subfolder: "skipped subfolders (to include them, give the folder without --inputs)",
   results: "skipped results of earlier jobs (to use them as inputs, name their folder)",
@@ -40,9 +38,19 @@ const WARNINGS = {
 const NOTES = {
   ...WARNINGS,
   output: "skipped this command's own output",
+  linkedFolder: "skipped links to folders that are inside the folder anyway",
   index: "skipped the index of an earlier job",
   side: "skipped the logs and failed outputs of an earlier job",
   junk: "skipped system, lock and backup files",
+} as const;
+
+/** Links that may stand for inputs, but give none. */
+const REFUSALS = {
+  broken: ["These links among the inputs lead nowhere", "Restore the files that they name, or remove the links."],
+  leaving: [
+    "These links among the inputs lead to folders elsewhere",
+    "To use their files, replace each link with a folder of links, as `cp -rs` makes. Otherwise remove the links.",
+  ],
 } as const;
 
 export interface Listing {
@@ -96,6 +104,7 @@ class Walk {
   readonly #names: string[] = [];
   readonly #outside = new Map<string, string>();
   readonly #noted = new Map<keyof typeof NOTES, string[]>();
+  readonly #refused: Record<keyof typeof REFUSALS, string[]> = { broken: [], leaving: [] };
 
   constructor(source: Source, skipsResults: boolean) {
     this.#source = source;
@@ -110,6 +119,11 @@ class Walk {
 
   async run(): Promise<Listing> {
     await this.#folder("");
+    for (const reason of ["broken", "leaving"] as const) {
+      const links = this.#refused[reason].map((name) => join(this.#source.folder, name));
+      const [problem, hint] = REFUSALS[reason];
+      if (links.length > 0) throw cliError("INPUTS_UNREADABLE", `${problem}: ${listed(links)}.`, { hint });
+    }
     const notes = this.notes("warning: ");
     return { names: this.#source.recursive ? this.#names : this.#names.sort(), outside: this.#outside, notes };
   }
@@ -168,11 +182,16 @@ class Walk {
   }
 
   async #link(name: string): Promise<void> {
-    const { root } = this.#source;
+    const { root, outputs, recursive } = this.#source;
     const target = await realpath(join(root, name)).catch(() => undefined);
-    if (target === undefined) return this.#note("broken", name);
+    if (target === undefined) return void this.#refused.broken.push(name);
     const kind = await stat(target);
-    if (!kind.isFile()) return this.#note(kind.isDirectory() ? "linkedFolder" : "special", name);
+    if (kind.isDirectory()) {
+      if (outputs.has(target)) return this.#note("output", name);
+      if (!recursive) return this.#note("subfolder", name);
+      return isInside(root, target) ? this.#note("linkedFolder", name) : void this.#refused.leaving.push(name);
+    }
+    if (!kind.isFile()) return this.#note("special", name);
     this.#names.push(name);
     if (!isInside(root, target)) this.#outside.set(name, target);
   }
