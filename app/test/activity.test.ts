@@ -32,7 +32,7 @@ const event = (
 describe("tables for spreadsheets", () => {
   it("text that looks like a formula stays text", () => {
     const cells = ["=1+1", "+82 10", "-x", "@cmd", "\t=1", "＝1+1", -1.5, "a,b", 'say "hi"', undefined];
-    expect(csv([cells])).to.equal('\uFEFF\'=1+1,\'+82 10,\'-x,\'@cmd,\'\t=1,\'＝1+1,-1.5,"a,b","say ""hi""",\r\n');
+    expect(csv([cells])).to.equal('\uFEFF\'=1+1,\'+82 10,\'-x,\'@cmd,"\'\t=1",\'＝1+1,-1.5,"a,b","say ""hi""",\r\n');
   });
 
   it("amounts keep all of their digits", () => {

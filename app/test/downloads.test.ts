@@ -63,23 +63,36 @@ describe("results as one table", () => {
 
   it("has each row beside its result, under the names that its columns had", async () => {
     const posted = await namesIn({ from: "table", text: "city;rent\nSeoul, Mapo;900\nBusan;500" });
-    expect(lines(posted, ['"Seoul, Mapo",900', "high\n"], ["Busan,500", "low\n"])).to.deep.equal([
+    expect(lines(posted, ["Seoul, Mapo;900", "high\n"], ["Busan;500", "low\n"])).to.deep.equal([
       "city,rent,result",
       '"Seoul, Mapo",900,high',
       "Busan,500,low",
     ]);
+    const tabs = await namesIn({ from: "table", text: "sample\tdose\n\t+5.2" });
+    expect(lines(tabs, ["\t+5.2", "-.5"])).to.deep.equal(["sample,dose,result", ",+5.2,-.5"]);
     const unnamed = await namesIn({ from: "table", text: "1,2\n3,4" });
     expect(lines(unnamed, ["1,2", "3"])).to.deep.equal(["input 1,input 2,result", "1,2,3"]);
     expect(lines({ paths: ["a/b.txt"] }, ["a long text", "3"])).to.deep.equal(["input,result", "a/b.txt,3"]);
   });
 
   it("gives results that are tables their columns, in whatever order each has them", () => {
-    expect(lines({}, ["1", '{"x":1,"y":2}'], ["2", '{"z":5,"y":3}\n{"x":4}'], ["3", "x,x\n6,7"])).to.deep.equal([
-      "input,x,y,z,x",
-      "1,1,2,,",
-      "2,,3,5,",
-      "2,4,,,",
-      "3,6,,,7",
+    expect(lines({}, ["1", '{"x":1,"y":2}'], ["2", '{"z":5,"y":3}\n{"x":4}'], ["3", "broken", 1])).to.deep.equal([
+      "input,x,y,z,result,remark",
+      "1,1,2,,,",
+      "2,,3,5,,",
+      "2,4,,,,",
+      "3,,,,broken,code 1",
+    ]);
+  });
+
+  it("keeps the program's digits, and takes no data for the names of columns", () => {
+    expect(lines({}, ["1", '{"id": 9223372036854775886, "p": "-inf"}'])[1]).to.equal("1,9223372036854775886,-inf");
+    expect(lines({}, ["1", "sample,iron\ndensity,7.87\n"], ["2", "sample,cork\ndensity,0.24\n"])).to.deep.equal([
+      "input,result 1,result 2",
+      "1,sample,iron",
+      "1,density,7.87",
+      "2,sample,cork",
+      "2,density,0.24",
     ]);
   });
 
@@ -97,7 +110,7 @@ describe("results as one table", () => {
   it("has no formula, in no name and no cell; numbers below zero stay numbers", () => {
     expect(lines({ columns: ["@a"] }, ["=1+1", '{"=b":"-2+3","c":-0.50}'], ["-7", '{"c":"-1e-9"}'])).to.deep.equal([
       "'@a,'=b,c",
-      "'=1+1,'-2+3,-0.5",
+      "'=1+1,'-2+3,-0.50",
       "-7,,-1e-9",
     ]);
   });

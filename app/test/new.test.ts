@@ -46,33 +46,35 @@ describe("a draft of a job", () => {
 
   it("reads tables as people and spreadsheets save them", async () => {
     const rows = (text: string | Blob) => read({ from: "table", text });
-    expect(await rows('name;note\nKim; says \nLee;"a; b"')).to.deep.equal(["Kim,says", "Lee,a; b"]);
+    expect(await rows('name;note\nKim; says \nLee;"a; b"')).to.deep.equal(["Kim; says ", 'Lee;"a; b"']);
     expect(await rows('name,note\nKim,"two\nlines, and ""more"""')).to.deep.equal(['Kim,"two\nlines, and ""more"""']);
-    expect(await rows('size,n\n5" pipe,1')).to.deep.equal(['"5"" pipe",1']);
+    expect(await rows('size,n\n5" pipe,1')).to.deep.equal(['5" pipe,1']);
     expect([await rows(""), await rows("name,n\n")], "while it is typed").to.deep.equal([[], []]);
-    expect(await rows("1\t2\n3\t4")).to.deep.equal(["1,2", "3,4"]); // nobody named the columns
+    expect(await rows("1\t2\n3\t4")).to.deep.equal(["1\t2", "3\t4"]); // nobody named the columns
     const windows = Buffer.from("\ufeffname,n\n김,1\n", "utf16le");
     expect(await rows(new Blob([windows]))).to.deep.equal(["김,1"]);
   });
 
   it("leaves titles, units and totals of a table out, says which, and takes them where that is wanted", async () => {
     const text = "Loans of May\n\nname;sum;rate\n;EUR;%\nKim;100;2\nLee;250;3\nTotal;350;\n";
-    const table = { from: "table", text } as const;
-    expect(await read(table)).to.deep.equal(["Kim,100,2", "Lee,250,3"]);
+    const unclear = await seeInputs({ from: "table", text }).catch((error: TableError) => error.problem);
+    expect(unclear).to.deep.equal({ kind: "unclearRow", line: 7, text: "Total;350;", mayBe: "totals" });
+    const table = { from: "table", text, allRows: false } as const;
+    expect(await read(table)).to.deep.equal(["Kim;100;2", "Lee;250;3"]);
     expect((await seeInputs(table)).table).to.deep.include({ hasTitles: true, namesLine: 3, units: [4], totals: [7] });
-    expect(await namesIn(table)).to.deep.equal({ columns: ["name", "sum", "rate"] });
-    expect(await read({ ...table, allRows: true })).to.deep.equal([",EUR,%", "Kim,100,2", "Lee,250,3", "Total,350,"]);
-    expect(await read({ ...table, headerLine: 5, allRows: true })).to.deep.equal(["Lee,250,3", "Total,350,"]);
-    expect(await namesIn({ from: "table", text: "1,2\n3,4" })).to.deep.equal({ columns: [] });
-    expect(await read({ from: "table", text: "sep=;\n1;2\n3;4;5" })).to.deep.equal(["1,2,", "3,4,5"]);
+    expect(await namesIn(table)).to.deep.equal({ columns: ["name", "sum", "rate"], separator: ";" });
+    expect(await read({ ...table, allRows: true })).to.deep.equal([";EUR;%", "Kim;100;2", "Lee;250;3", "Total;350;"]);
+    expect(await read({ ...table, headerLine: 5, allRows: true })).to.deep.equal(["Lee;250;3", "Total;350;"]);
+    expect(await namesIn({ from: "table", text: "1,2\n3,4" })).to.deep.equal({ columns: [], separator: "," });
+    expect(await read({ from: "table", text: "sep=;\n1;2\n3;4;5" })).to.deep.equal(["1;2", "3;4;5"]);
   });
 
-  it("takes every row of a table without a header, and says if the header is a guess", async () => {
+  it("takes every row of a table without a header, and refuses a first row that could be either", async () => {
     const samples = { from: "table", text: "s1,a.fq\ns2,b.fq" } as const;
     expect(await read(samples)).to.deep.equal(["s1,a.fq", "s2,b.fq"]);
     expect(await read({ ...samples, headerLine: 1 })).to.deep.equal(["s2,b.fq"]);
     const words = { from: "table", text: "Kim,Seoul\nLee,Busan" } as const;
-    expect((await seeInputs(words)).table).to.include({ namesLine: 1, isAssumed: true });
+    expect(await seeInputs(words).catch((error: TableError) => error.problem)).to.include({ kind: "unclearHeader" });
     expect(await read({ ...words, headerLine: 0 })).to.deep.equal(["Kim,Seoul", "Lee,Busan"]);
   });
 

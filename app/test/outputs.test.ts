@@ -1,15 +1,17 @@
 import { expect } from "chai";
 import { contentOf, outputOf } from "../src/core/outputs.ts";
+import { shownTable } from "../src/core/shown-table.ts";
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 const kindOf = (text: string): string => contentOf(encode(text)).kind;
-const tableOf = (text: string): unknown => {
-  const content = contentOf(encode(text));
-  return content.kind === "table" ? content.table : undefined;
-};
+const tableOf = (...texts: string[]) =>
+  shownTable(
+    texts.map((text) => contentOf(encode(text))),
+    "result",
+  );
 
 describe("what a task gave, as its page shows it", () => {
-  it("tells pictures, tables and texts apart by their bytes", () => {
+  it("tells pictures and texts apart by their bytes", () => {
     expect(contentOf(new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 1]))).to.include({
       kind: "picture",
       type: "image/png",
@@ -20,7 +22,7 @@ describe("what a task gave, as its page shows it", () => {
     });
     expect(kindOf("<html><svg></svg></html>")).to.equal("text");
     expect(kindOf("168\n")).to.equal("text");
-    expect(kindOf("First this, then that.\nNot here, but there.\n")).to.equal("text");
+    expect(tableOf("First this, then that.\nNot here, but there.\n")).to.equal(undefined);
     expect(contentOf(new Uint8Array([1, 2, 3, 0xff])).kind).to.equal("data");
   });
 
@@ -40,28 +42,13 @@ describe("what a task gave, as its page shows it", () => {
     }
   });
 
-  it("reads CSV with quotes, TSV, and JSON lines", () => {
-    expect(tableOf('name,size\r\n"a, ""b""\nc",1\r\nd,2\r\n')).to.deep.equal({
-      columns: ["name", "size"],
-      rows: [
-        ['a, "b"\nc', "1"],
-        ["d", "2"],
-      ],
+  it("shows results as one table if all fit its columns, with the program's digits", () => {
+    expect(tableOf('{"id": 9223372036854775886}', '{"id": 1.0}')).to.deep.equal({
+      names: ["id"],
+      rows: [[["9223372036854775886"]], [["1.0"]]],
     });
-    expect(tableOf("1\t2\n3\t4")).to.deep.equal({
-      columns: undefined,
-      rows: [
-        ["1", "2"],
-        ["3", "4"],
-      ],
-    });
-    expect(tableOf('{"a":1,"b":"x"}\n{"b":[2]}\n')).to.deep.equal({
-      columns: ["a", "b"],
-      rows: [
-        ["1", "x"],
-        ["", "[2]"],
-      ],
-    });
+    expect(tableOf('{"id": 1}', "done")).to.equal(undefined);
+    expect(tableOf(`name,count\n${"abcdef,1234\n".repeat(20_000)}`).rows[0].at(-1)).to.deep.equal(["abcdef", "1234"]);
   });
 
   it("shows the beginning of what is very long, also where a letter is cut in two", () => {

@@ -403,7 +403,8 @@ function addInputs(command: Command): Command {
       "line number of the table's header, or 0 if it has none (default: the first line below any titles)",
       whole(0, 1_000_000),
     )
-    .option("--all-rows", "also treat rows of units and totals as tasks")
+    .option("--all-rows", "also treat rows that look like units or totals as tasks")
+    .option("--no-all-rows", "skip such rows, even if they could be data")
     .option(
       "--encoding <name>",
       "encoding of the input file, such as cp949, cp1252 or utf-16 (default: UTF-8, or as its byte order mark indicates)",

@@ -170,7 +170,7 @@ describe("inputs of a map", () => {
     expect(await read({ inputs: folder.path("입력".normalize("NFD")) })).to.have.length(1);
   });
 
-  it("a table gives its rows as CSV with commas, whatever is between its cells", async () => {
+  it("a table gives the same cells, whatever is between them", async () => {
     const rows = [
       ["서울", "a, b"],
       ["부산", 'say "x"\nthere'],
@@ -178,7 +178,8 @@ describe("inputs of a map", () => {
     ];
     const cells = (of: readonly string[], separator: string) =>
       of.map((cell) => (/["\n,;\t]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell)).join(separator);
-    const clean = rows.map((row) => cells(row, ","));
+    const values = async () =>
+      (await read({ csv: folder.path("table.csv"), rows: "objects" })).map((row) => Object.values(JSON.parse(row)));
     const file = (separator: string) => [["도시", "값"], ...rows].map((row) => cells(row, separator)).join("\n");
     const forms: Record<string, string | Uint8Array> = {
       commas: file(","),
@@ -189,10 +190,10 @@ describe("inputs of a map", () => {
     };
     for (const [what, content] of Object.entries(forms)) {
       await writeFile(folder.path("table.csv"), content);
-      expect(await read({ csv: folder.path("table.csv") }), what).to.deep.equal(clean);
+      expect(await values(), what).to.deep.equal(rows);
     }
     await writeFile(folder.path("table.csv"), "n\n 1000\n2000 \n");
-    expect(await read({ csv: folder.path("table.csv") })).to.deep.equal(["1000", "2000"]);
+    expect(await values()).to.deep.equal([["1000"], ["2000"]]);
   });
 
   it("a table that can be read in two ways is refused, with line and cause", async () => {

@@ -61,6 +61,25 @@ describe("one table of inputs and results", () => {
     expect(lines).to.deep.equal(["n,'=A1,b,c,d,status", `0,'=1+1,-1.5e-7,'-1+A1,"x;@A1",ok`]);
   });
 
+  it("keeps the user's cells and the program's digits", async () => {
+    const rows = [
+      ["abcA", "+"],
+      ["abcB", "-"],
+    ];
+    await rememberTable("0xb", folder.path("b.csv"), { columns: ["gene", "strand"], read: () => rows });
+    await writeFile(folder.path("0.out"), '{"score": 1.0, "log_p": "-inf"}\n');
+    await writeTable("0xb", { written: () => ({ kind: "halted", code: 0, path: folder.path("0.out") }) });
+    expect(await readFile(folder.path("b.csv"), "utf8")).to.equal(
+      "\uFEFFgene,strand,score,log_p,status\nabcA,+,1.0,-inf,ok\nabcB,-,1.0,-inf,ok\n",
+    );
+  });
+
+  it("has one row for each input, and never data as the names of columns", async () => {
+    const { lines } = await joined(["sample,iron\ndensity,7.87\n"]);
+    expect(lines).to.deep.equal(["n,result,status", '0,"sample,iron', 'density,7.87",ok']);
+    expect((await joined(["1\t\n", "2\t3\n", ""])).lines.slice(1)).to.deep.equal(["0,1,,ok", "1,2,3,ok", "2,,,ok"]);
+  });
+
   it("keeps an input with a Unicode line separator in one row", async () => {
     await rememberTable("0xa", folder.path("a.csv"), { columns: ["n"], read: () => [["a\u2028b"]] });
     await writeTable("0xa", await new ResultsFolder(folder.path("a")).openWriter(1));

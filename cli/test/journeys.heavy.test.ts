@@ -81,7 +81,7 @@ describe("jobs on one local network", function () {
     await writeFile(path("picky.wasm"), picky);
     await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
     const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
-    const first = await command("job", "map", PRIMES, path("limits.csv"), ...to);
+    const first = await command("job", "map", PRIMES, path("limits.csv"), "--header-line", "1", ...to);
     const { jobId } = JSON.parse(first.stdout) as { jobId: string };
     expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
     expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);

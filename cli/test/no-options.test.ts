@@ -119,6 +119,14 @@ describe("work that is given no option", function () {
     expect(stderr).to.match(new RegExp(`${warning}.*Post this job`, "s"));
   });
 
+  it("a row that could be a total is refused, until an option says whether it is a task", async () => {
+    const table = await file("fractions.csv", "fraction,lane\nnuclear,1\ncytoplasmic,2\ntotal,3\n");
+    const estimate = async (...more) =>
+      (await command("job", "estimate", PRIMES, table, "--rows", "cells", ...more)).stderr;
+    expect(await estimate()).to.contain("line 4 could be a row of data or the totals");
+    expect(await estimate("--no-all-rows")).to.contain("skipped: totals in line 4");
+  });
+
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {
     const table = await file("marks.csv", "mark,n\nx,1\ny,2\n");
     const json = await file("json.js", `${READ} if (text[0] === "{") console.log(JSON.parse(text).n);`);

@@ -95,7 +95,7 @@ describe("placeholders", () => {
     expect(await sent(9, 3)).to.eql(["g.fa", "not sent"]);
     expect(await sent(20e6, 3)).to.eql(["g.fa,g.fa.fai", "sent"]);
     expect(await sent(9, 3, "cut {genome} {index}")).to.eql(["g.fa,g.fa.fai", "sent"]);
-    expect(await sent(9, 3, "cut {}", { lines: write("list", "ref") })).to.eql(["ref", "sent"]);
+    expect(await sent(9, 3, "cut {:path}", { lines: write("list", "ref") })).to.eql(["ref", "sent"]);
   });
 
   it("keeps the slash at the end of a folder's name", async () => {
@@ -171,7 +171,19 @@ describe("placeholders", () => {
     expect(lines).to.eql(["fit train", "fit test", "fit .", "fit /"]);
     expect(notes).to.include('although "test"');
     await rejects(fill(table("split\ntrain\ntest"), "fit {split}"), { hint: /\{split:text\}/ });
-    expect((await fill(table("split\ntest"), "fit {split}")).notes).to.match(/warning: every value.*are sent/);
+  });
+
+  it("refuses words that all name local folders, unless the command or the header says what they are", async () => {
+    touch("train/x test/x");
+    const splits = { lines: write("splits.txt", "train\ntest\n") };
+    await rejects(fill(splits, "fit {}"), { message: /"train", could be words or/, hint: /\{:text\}.*\{:path\}/ });
+    const words = await fill(splits, "fit {:text}");
+    expect([words.lines, words.tasks[0].files]).to.eql([["fit train", "fit test"], undefined]);
+    const paths = ["fit /in/train", "fit /in/test"];
+    expect((await fill(splits, "fit {:path}")).lines).to.eql(paths);
+    expect((await fill(table("split\ntrain\ntest"), "fit {split:path}")).lines).to.eql(paths);
+    expect((await fill(table("run_dir\ntrain\ntest"), "fit {run_dir}")).lines).to.eql(paths);
+    await rejects(fill(table("split\na\nb\ntest"), "fit {split:path}"), /Line 2: .*there is no "a"/);
   });
 
   it("names files outside the table's folder, and refuses likely secrets among them", async () => {

@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import type { ConunError, TaskInput } from "@conun/sdk";
 import { expect } from "chai";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
@@ -38,17 +38,19 @@ describe("files of inputs as people and programs write them", () => {
       expect(sweep.args).to.deep.equal(["fit.py --rate 0.1", "fit.py --rate 2"]);
       expect((await argsOf(["adam", "1"], ["sgd", "1"])).args).to.deep.equal(["fit.py adam 1", "fit.py sgd 1"]);
       expect((await argsOf(["a.csv", "1"], ["a.csv", "2"])).args).to.deep.equal(["fit.py a.csv 1", "fit.py a.csv 2"]);
-      expect(await refusal(read("a.jsonl", '{"args":[12345678901234567890]}'))).to.match(/args\.0 .* in quotes/);
+      const numbers = await read("a.jsonl", '{"args": [12345678901234567890, 1.0, 0.10, 1E-07, true, "a\\",b"]}');
+      expect(numbers.tasks[0].args.join(" ")).to.equal('fit.py 12345678901234567890 1.0 0.10 1E-07 true a",b');
     });
 
-    it("args that begin with a name stay as they are, and so does the work that was stored of them", async () => {
+    it("a first argument that all tasks share is an argument, and is refused if it may be the program's name", async () => {
+      expect((await argsOf(["train", "1"], ["train", "2"])).args).to.deep.equal(["fit.py train 1", "fit.py train 2"]);
+      expect((await argsOf(["fit", "1"], ["test", "2"])).args).to.deep.equal(["fit.py fit 1", "fit.py test 2"]);
       for (const name of ["fit.py", "./work/fit.py", "fit", "name", "program", "x.wasm"]) {
-        expect(await argsOf([name, "1"])).to.deep.include({ args: [`${name} 1`], variant: "" });
+        expect(await refusal(argsOf([name, "1"], [name, "2"]))).to.match(
+          /^USAGE: .*program's name.*"argv": \["fit.py"/,
+        );
       }
-      const shared = await argsOf(["solver", "1"], ["solver", "2"]);
-      expect(shared.args).to.deep.equal(["solver 1", "solver 2"]);
-      expect(shared.notes).to.match(/^warning: all "args" begin with "solver", .* write "fit.py" before it$/);
-      expect(await argsOf(["fit.py", "train"], ["fit.py", "train"])).to.include({ notes: "" });
+      expect((await lines({ argv: ["fit.py", "fit"] })).tasks[0].args).to.deep.equal(["fit.py", "fit"]);
       expect((await argsOf(["a", "b"])).variant).to.not.equal("");
     });
 
@@ -86,16 +88,31 @@ describe("files of inputs as people and programs write them", () => {
   describe("tables", () => {
     const table = (content: string | Uint8Array, options?: InputSource) => read("a.csv", content, options);
     const BODY = "city;mass;price\nSeoul;1,5;10\nBusan;2,25;20\nDaegu;3;30\n";
-    const ROWS = ['Seoul,"1,5",10', 'Busan,"2,25",20', "Daegu,3,30"];
+    const ROWS = ["Seoul;1,5;10", "Busan;2,25;20", "Daegu;3;30"];
+
+    it("a task reads its row as it is written, and tasks that were stored with commas are not reused", async () => {
+      const doses = await read("doses.tsv", "sample\tdose\r\ns1\t5\r\n\t20\r\ns3\t\r\n");
+      expect(doses).to.deep.include({ tasks: ["s1\t5", "\t20", "s3\t"], variant: "verbatim" });
+      const rows = ['"a", 1.0', '" b ","x\ny"', "c"];
+      const text = ["name,n", ...rows].join("\n");
+      expect((await table(text)).tasks).to.deep.equal(rows);
+      const objects = (await table(text, { rows: "objects" })).tasks.map((task) => Object.values(JSON.parse(task)));
+      expect(objects).to.deep.equal([
+        ["a", "1.0"],
+        [" b ", "x\ny"],
+        ["c", ""],
+      ]);
+      expect(await table("name,n\na,1")).to.include({ variant: "" });
+    });
 
     it("a row comes with the names of its columns if asked, and else their order is told", async () => {
       const plain = await table(BODY);
-      expect(plain).to.deep.include({ tasks: ROWS, variant: "" });
+      expect(plain).to.deep.include({ tasks: ROWS });
       expect(plain.notes).to.match(/in this order: city, mass, price \(--rows objects/);
       const objects = await table(BODY, { rows: "objects" });
       expect(objects.tasks[0]).to.equal('{"city":"Seoul","mass":"1,5","price":"10"}');
       expect(objects).to.include({ notes: "", variant: "objects" });
-      expect((await table(BODY, { rows: "header" })).tasks[2]).to.equal("city,mass,price\nDaegu,3,30\n");
+      expect((await table(BODY, { rows: "header" })).tasks[2]).to.equal("city;mass;price\nDaegu;3;30\n");
       expect(await refusal(table("a,a\n1,2", { rows: "objects" }))).to.match(/line 1: two columns are called "a"/);
       expect(await refusal(read("a.jsonl", "{}", { rows: "objects" }))).to.match(/apply only to tables/);
     });
@@ -106,8 +123,14 @@ describe("files of inputs as people and programs write them", () => {
         expect(tasks, title).to.deep.equal(ROWS);
         expect(notes).to.contain("the header seems to be in line 3");
       }
-      expect((await table("Prices\n\na;b\n1;2\n")).tasks).to.deep.equal(["1,2"]);
+      expect((await table("Prices\n\na;b\n1;2\n")).tasks).to.deep.equal(["1;2"]);
       expect((await table(",,value\na,b,c\nx,y,1\n")).tasks).to.have.length(2);
+      for (const text of [
+        "name,kg\na,1\nb,heavy,wet\nc,3",
+        "n\n1\n2\nlow,high\n3,4",
+        `${"a,1\n".repeat(6)}\nx,y,z\n1,2,3`,
+      ])
+        expect(await refusal(table(text)), text).to.match(/^USAGE: .*--header-line/);
       const words = "Names\nfirst,last\nMin,Kim\n";
       expect(await refusal(table(words))).to.contain("The header seems to be in line 2: give --header-line 2.");
       expect((await table(words, { headerLine: 2 })).tasks).to.deep.equal(["Min,Kim"]);
@@ -115,7 +138,6 @@ describe("files of inputs as people and programs write them", () => {
     });
 
     it("a first row that looks like data is refused, and is a task with --header-line 0", async () => {
-      for (const name of ["alpha", "beta"]) await mkdir(folder.path(name));
       for (const rows of [
         ["liver,reads/l.fq", "heart,reads/h.fq"],
         ["liver,l_1.fq,", "heart,h_1.fq,h_2.fq"],
@@ -127,21 +149,30 @@ describe("files of inputs as people and programs write them", () => {
         ["Kim,control", "Lee,treated", "Park,control"],
         ["https://a.example/x", "https://a.example/y"],
         ["alpha", "beta"],
+        ["liver,treated", "lung,control", "heart,sham"],
+        ["input,5,6", "chip,7,8"],
+        ["sample,5", "blank,7"],
+        ["first,a", "second,b"],
+        ["time", "year", "people"],
       ]) {
         const text = rows.join("\n");
         expect(await refusal(table(text)), text).to.match(/--header-line 0/);
         expect(await table(text, { headerLine: 0 })).to.deep.equal({ tasks: rows, notes: "", variant: "names 0" });
       }
-      const all = async (text: string) => (await table(text, { headerLine: 0 })).tasks;
-      expect(await all("a\t1,2,3\nb\t4,5,6")).to.deep.equal(['a,"1,2,3"', 'b,"4,5,6"']);
-      expect(await all("sep=;\n\na;1,5\nb;2,5")).to.deep.equal(['a,"1,5"', 'b,"2,5"']);
-      expect(await all("a;1,5\nb;2,5")).to.deep.equal(['a,"1,5"', 'b,"2,5"']);
-      expect((await all(`${"a,b\n".repeat(200)}a,b,c`)).slice(-2)).to.deep.equal(["a,b,", "a,b,c"]);
+      const all = async (text: string) => {
+        await writeFile(folder.path("a.csv"), text);
+        const { rows } = await openInputs({ csv: folder.path("a.csv"), headerLine: 0 }, { program: "fit.py" });
+        return (await Array.fromAsync(rows.read())).map((cells) => cells.join("|"));
+      };
+      expect(await all("a\t1,2,3\nb\t4,5,6")).to.deep.equal(["a|1,2,3", "b|4,5,6"]);
+      expect(await all("sep=;\n\na;1,5\nb;2,5")).to.deep.equal(["a|1,5", "b|2,5"]);
+      expect(await all("a;1,5\nb;2,5")).to.deep.equal(["a|1,5", "b|2,5"]);
+      expect((await all(`${"a,b\n".repeat(200)}a,b,c`)).slice(-2)).to.deep.equal(["a|b|", "a|b|c"]);
       expect(await refusal(table("only,a.fq"))).to.match(/no rows below its header.*--header-line 0/);
       expect(await refusal(table("a,1", { headerLine: 0, rows: "objects" }))).to.match(/needs column names/);
     });
 
-    it("a header that only resembles data stays one, and one without evidence is named", async () => {
+    it("a header that only resembles data stays one, and one without evidence is refused", async () => {
       for (const text of [
         "sample,fastq_1,fastq_2\ns1,a_1.fq,a_2.fq",
         "country,2019,2020\nKorea,51,52",
@@ -149,27 +180,48 @@ describe("files of inputs as people and programs write them", () => {
         "chr1,pos1,chr2,pos2\nchr1,5,chr2,6",
         "probe,a.bam,b.bam\np,1,2",
         "x1,x2\n1,2",
+        "mass,price\nkg,EUR\n5,7",
+        "country,2020\nKorea,51",
+        "gene,strand\nabcA,+",
+        "library,reads\nliver,reads/l.fq",
+        "prompt,style\na cat,plain",
         "Sepal.Length,Species\n5.1,setosa",
       ]) {
         expect((await table(text)).tasks, text).to.have.length(1);
       }
-      expect((await table("Kim,Seoul\nLee,Busan")).notes).to.match(
-        /warning: .*line 1 is taken as the header.*Kim,Seoul/,
+      expect(await refusal(table("Kim,Seoul\nLee,Busan"))).to.match(
+        /line 1 could be the header or a row of data: Kim,Seoul .*--header-line 0.*--header-line 1/,
       );
-      expect((await table("Kim,Seoul\nLee,Busan", { headerLine: 1 })).notes).to.not.include("warning");
+      expect((await table("Kim,Seoul\nLee,Busan", { headerLine: 1 })).tasks).to.deep.equal(["Lee,Busan"]);
       expect((await table("name,town\nLee,Busan")).notes).to.not.include("warning");
       expect((await table("s1,s2\ns3,s4", { rows: "objects" })).tasks).to.deep.equal(['{"s1":"s3","s2":"s4"}']);
     });
 
     it("units and totals are no tasks, which is told", async () => {
-      const whole = `${BODY.replace("\n", "\n;kg;원\n")}Total;6,75;60\nMean;2,25;20\n`;
+      const whole = `${BODY.replace("\n", "\n;kg;원\n")}Grand total;6,75;60\nMean;2,25;20\n`;
       const { tasks, notes } = await table(whole);
       expect(tasks).to.deep.equal(ROWS);
       expect(notes).to.contain("skipped: units in line 2, totals in lines 6, 7 (--all-rows");
       expect((await table(whole, { allRows: true })).tasks).to.have.length(6);
       expect((await table(BODY.replace("\n", "\n;-;-\n"))).tasks).to.deep.equal(ROWS);
-      for (const last of ["합계;;61", ";6,75;60", "Sum;;60"]) {
-        expect((await table(BODY + last)).tasks, last).to.deep.equal(ROWS);
+      expect((await table(`${BODY}합계;;60`)).tasks).to.deep.equal(ROWS);
+    });
+
+    it("a row that could be data, units or totals is refused until the user says which", async () => {
+      const fractions = ["nuclear,1", "cytoplasmic,2", "total,3"];
+      for (const [header, rows, at, what] of [
+        ["fraction,lane", fractions, 2, "totals"],
+        ...["합계;;61", ";6,75;60", "Sum;;60"].map((last) => ["city;mass;price", [...ROWS, last], 3, "totals"]),
+        ["size", ["L", "10", "12"], 0, "units"],
+        ["sex,size", ["m,L", "f,38", "f,40"], 0, "units"],
+        ["name,profit", [",(5)", "b,7", "c,8"], 0, "units"],
+      ]) {
+        const text = [header, ...rows].join("\n");
+        expect(await refusal(table(text)))
+          .to.contain(`line ${at + 2} could be a row of data or the ${what} of the other rows: ${rows[at]}`)
+          .and.match(/--all-rows.*--no-all-rows/);
+        expect((await table(text, { allRows: true })).tasks).to.deep.equal(rows);
+        expect((await table(text, { allRows: false })).tasks).to.deep.equal(rows.toSpliced(at, 1));
       }
     });
 

@@ -21,7 +21,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
   scripts: "Programs built from scripts and files, also in browsers",
   runtimes: "The `Runtime` interface, and the format of container programs",
   private: "The keys and ciphers of private jobs",
-  tables: "Table rows as inputs",
+  tables: "Tables of inputs and results",
 };
 
 /** The sections of the main entry point, by the paths of their sources. A name is in the first that matches. */

@@ -29,7 +29,7 @@ export interface Program {
 export interface TableWishes {
   /** The line that names the columns; 0 if none does. */
   readonly headerLine?: number | undefined;
-  /** Whether rows of units and totals are tasks, too. */
+  /** Whether rows of units and totals are tasks, too. Without it, a row that could be either is refused. */
   readonly allRows?: boolean | undefined;
 }
 

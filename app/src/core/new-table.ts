@@ -1,4 +1,11 @@
-import { rowText, type SummaryLines, TableError, type TableHead, tableHead, tableRows } from "@conun/sdk/tables";
+import {
+  type SummaryLines,
+  TableError,
+  type TableHead,
+  tableHead,
+  tableRecords,
+  type WrittenRecord,
+} from "@conun/sdk/tables";
 import type { TableWishes } from "./new-draft.ts";
 import { linesOf } from "./new-lines.ts";
 
@@ -10,8 +17,6 @@ export interface TableNotes extends SummaryLines {
   readonly namesLine: number;
   /** Whether titles above it were left out unasked. */
   readonly hasTitles: boolean;
-  /** Whether that line is the header only by default: it could as well be a task. */
-  readonly isAssumed: boolean;
 }
 
 const headOf = ({ text, headerLine }: Table): Promise<TableHead> =>
@@ -24,20 +29,20 @@ const headOf = ({ text, headerLine }: Table): Promise<TableHead> =>
  * @throws TableError, NoText.
  */
 export async function* rowsOf(table: Table, onRead?: (notes: TableNotes) => void): AsyncGenerator<string> {
-  const rows = async function* (): AsyncGenerator<readonly string[]> {
+  const rows = async function* (): AsyncGenerator<WrittenRecord> {
     const head = await headOf(table);
-    const found = yield* tableRows(() => linesOf(table.text), head, table.allRows);
-    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed, isAssumed: head.isAssumed === true });
+    const found = yield* tableRecords(() => linesOf(table.text), head, table.allRows);
+    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed });
   };
   try {
-    for await (const cells of rows()) yield rowText(cells);
+    for await (const { text } of rows()) yield text;
   } catch (error) {
     if (!(error instanceof TableError && error.problem.kind === "empty")) throw error;
   }
 }
 
-/** What a table calls its columns; nothing if it has no header. */
-export async function columnNamesOf(table: Table): Promise<readonly string[]> {
-  const { names } = await headOf(table);
-  return names.line === 0 ? [] : names.cells;
+/** What a table calls its columns, which is nothing if it has no header, and what stands between them. */
+export async function columnsOf(table: Table): Promise<{ columns: readonly string[]; separator: string }> {
+  const { names, separator } = await headOf(table);
+  return { columns: names.line === 0 ? [] : names.cells, separator };
 }

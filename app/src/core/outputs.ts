@@ -5,7 +5,6 @@ import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { bytes as sizeText } from "./format.ts";
 import { pythonAnswerOf } from "./python-answer.ts";
-import { readTable, type Table } from "./table.ts";
 
 /** What some bytes are to somebody who looks at them. */
 export type Content = {
@@ -14,7 +13,6 @@ export type Content = {
   readonly storedBytes?: number;
 } & (
   | { readonly kind: "picture"; readonly type: string }
-  | { readonly kind: "table"; readonly table: Table; readonly text: string; readonly isCut: boolean }
   | { readonly kind: "text"; readonly text: string; readonly isCut: boolean }
   | { readonly kind: "data" }
 );
@@ -71,9 +69,7 @@ export function contentOf(bytes: Uint8Array): Content {
     return found === undefined ? { kind: "data", bytes } : { kind: "picture", type: found[0], bytes };
   }
   if (SVG.test(text)) return { kind: "picture", type: "image/svg+xml", bytes };
-  const isCut = bytes.length > MOST_SHOWN;
-  const table = readTable(isCut ? text.slice(0, text.lastIndexOf("\n")) : text);
-  return table === undefined ? { kind: "text", text, isCut, bytes } : { kind: "table", table, text, isCut, bytes };
+  return { kind: "text", text, isCut: bytes.length > MOST_SHOWN, bytes };
 }
 
 /** The beginning of a text; undefined for what is none. */
@@ -107,7 +103,7 @@ function inputFilesText(args: readonly string[]): string | undefined {
 export function inputOf(region: Uint8Array): string | undefined {
   const { stdin, args } = parseInputRegion(region);
   const files = inputFilesText(args);
-  const asked = (stdin.length === 0 ? args.slice(files === undefined ? 0 : 1).join(" ") : textOf(stdin))?.trim();
+  const asked = stdin.length === 0 ? args.slice(files === undefined ? 0 : 1).join(" ") : textOf(stdin);
   return files && asked ? `${files}; ${asked}` : files || asked;
 }
 
@@ -121,7 +117,7 @@ export function outputOf(result: Ended, region?: Uint8Array): Output {
   const printed = answer === undefined ? stdout : new TextEncoder().encode(answer);
   return {
     ...{ task, code, trap, steps, isFinal, bytes },
-    asked: (region && inputOf(region)?.slice(0, MOST_ASKED)) || undefined,
+    asked: (region && inputOf(region)?.trim().slice(0, MOST_ASKED)) || undefined,
     ending: kind === "trapped" ? "trap" : code === 0 ? "well" : "code",
     ...(result.stored && { isStored: true }),
     printed: ("size" in printed ? printed.size : printed.length) === 0 ? undefined : shown(printed),

@@ -1,6 +1,6 @@
 import type { TriedTask } from "@conun/sdk";
 import type { Inputs } from "./new-draft.ts";
-import { columnNamesOf } from "./new-table.ts";
+import { columnsOf } from "./new-table.ts";
 
 /** What only the browser that posted a job knows of it: names of files and of columns are not published. */
 export interface Posted {
@@ -8,6 +8,8 @@ export interface Posted {
   readonly paths?: readonly string[];
   /** Where its inputs were rows of a table: the names of the columns, if it had any. */
   readonly columns?: readonly string[];
+  /** What stands between the cells of those rows. The default is a comma. */
+  readonly separator?: string;
   /** What the tasks gave that were tried before it was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
 }
@@ -15,5 +17,5 @@ export interface Posted {
 /** What tasks do not tell of the inputs that they were made of. */
 export async function namesIn(inputs: Inputs): Promise<Posted> {
   if (inputs.from === "files") return { paths: inputs.files.map(({ path }) => path) };
-  return inputs.from === "table" ? { columns: await columnNamesOf(inputs) } : {};
+  return inputs.from === "table" ? columnsOf(inputs) : {};
 }

@@ -1,6 +1,6 @@
+import { ResultColumns, rowCells } from "@conun/sdk/tables";
 import type { Output } from "./outputs.ts";
 import type { Posted } from "./posted.ts";
-import { cellsOf } from "./table.ts";
 
 /** Letters that a cell of a spreadsheet holds. */
 const MOST_LETTERS = 32_767;
@@ -20,80 +20,82 @@ export interface TableWords {
 
 interface Row {
   readonly asked: readonly string[];
-  /** By the place of their column among those of results. */
-  readonly given: readonly (string | undefined)[];
+  /** By the columns of results. */
+  readonly values: readonly string[];
+  /** An output that has no such columns. */
+  readonly whole: string | undefined;
   readonly remark: string | undefined;
 }
 
+interface Task {
+  readonly asked: readonly string[];
+  /** What it printed, if that is text and known in full. */
+  readonly text: string | undefined;
+  /** What a failed task printed says nothing about the columns of results. */
+  readonly isResult: boolean;
+  readonly remark: string | undefined;
+  readonly warning: string | undefined;
+}
+
 /**
- * All tasks of a job as one table: what each was asked, and beside it what it gave. A result that is a table itself gets its
- * columns, and a row for each of its rows.
+ * All tasks of a job as one table: what each was asked, and beside it what it gave. Results that are tables themselves get
+ * their columns, and a row for each of their rows.
  */
 export class ResultTable {
   readonly #posted: Posted;
   readonly #words: TableWords;
-  readonly #rows: Row[] = [];
-  /** Names of the columns of results, by a key that tells equal names apart. */
-  readonly #columns = new Map<string, { readonly name: string; readonly at: number }>();
+  readonly #tasks: Task[] = [];
+  readonly #columns: ResultColumns;
 
   constructor(posted: Posted, words: TableWords) {
     this.#posted = posted;
     this.#words = words;
+    this.#columns = new ResultColumns({ name: words.result });
   }
 
   /** The next task. @param warning Goes before any other remark in each of its rows. */
   add(task: number, input: string, output: Output | undefined, warning?: string): void {
-    const { paths, columns } = this.#posted;
+    const { paths, columns, separator = "," } = this.#posted;
+    const { missing, elsewhere, ending } = this.#words;
     const asked =
-      columns === undefined ? [paths?.[task] ?? input.slice(0, MOST_LETTERS)] : (cellsOf(input, ",")[0] ?? []);
-    const { result, missing, elsewhere, ending } = this.#words;
-    const add = (names: readonly string[], cells: readonly string[], remark?: string): void => {
-      this.#rows.push({
-        asked,
-        given: this.#placed(names, cells),
-        remark: warning && remark ? `${warning}; ${remark}` : (warning ?? remark),
-      });
-    };
-    const remark =
-      output === undefined ? missing : (ending(output) ?? (output.files.length > 0 ? elsewhere : undefined));
+      columns === undefined ? [paths?.[task] ?? input.slice(0, MOST_LETTERS).trimEnd()] : rowCells(input, separator);
     const printed = output?.printed;
-    if (printed === undefined) add([], [], remark);
-    else if (printed.kind === "table" && !printed.isCut) {
-      const { columns: names, rows } = printed.table;
-      for (const cells of rows) add(names ?? cells.map((_, at) => `${result} ${at + 1}`), cells, remark);
-    } else if (printed.kind === "text" && !printed.isCut && printed.text.length <= MOST_LETTERS) {
-      add([result], [printed.text.trimEnd()], remark);
-    } else add([], [], remark ?? elsewhere);
+    const text = printed?.kind === "text" && !printed.isCut ? printed.text : undefined;
+    const isResult = output?.ending === "well";
+    if (isResult && text !== undefined) this.#columns.see(text);
+    const hasMore = output?.files.length !== 0 || (printed !== undefined && text === undefined);
+    const remark = output === undefined ? missing : (ending(output) ?? (hasMore ? elsewhere : undefined));
+    this.#tasks.push({ asked, text, isResult, remark, warning });
   }
 
   /** The names of the columns, and all rows. */
   rows(): (string | undefined)[][] {
-    const { input, remark } = this.#words;
-    const width = this.#rows.reduce((most, { asked }) => Math.max(most, asked.length), 1);
+    const { input, result, remark } = this.#words;
+    const rows = this.#tasks.flatMap((task) => this.#rowsOf(task));
+    const width = rows.reduce((most, { asked }) => Math.max(most, asked.length), this.#posted.columns?.length || 1);
     const filled = <T>(cells: readonly T[], length: number) => Array.from({ length }, (_, at) => cells[at]);
     const asked = filled(this.#posted.columns ?? [], width).map(
       (name, at) => name ?? (width === 1 ? input : `${input} ${at + 1}`),
     );
-    const given = [...this.#columns.values()].map(({ name }) => name);
-    const remarks = this.#rows.some((row) => row.remark !== undefined) ? 1 : 0;
+    const { names } = this.#columns;
+    const wholes = rows.some((row) => row.whole !== undefined) ? 1 : 0;
+    const remarks = rows.some((row) => row.remark !== undefined) ? 1 : 0;
     return [
-      [...asked, ...given, ...filled([remark], remarks)],
-      ...this.#rows.map((row) => [
+      [...asked, ...names, ...filled([result], wholes), ...filled([remark], remarks)],
+      ...rows.map((row) => [
         ...filled(row.asked, width),
-        ...filled(row.given, given.length),
+        ...filled(row.values, names.length),
+        ...filled([row.whole], wholes),
         ...filled([row.remark], remarks),
       ]),
     ];
   }
 
-  #placed(names: readonly string[], cells: readonly string[]): (string | undefined)[] {
-    const placed: (string | undefined)[] = [];
-    for (const [from, name] of names.entries()) {
-      const key = `${names.slice(0, from).filter((before) => before === name).length} ${name}`;
-      const column = this.#columns.get(key) ?? { name, at: this.#columns.size };
-      this.#columns.set(key, column);
-      placed[column.at] = cells[from];
-    }
-    return placed;
+  #rowsOf({ asked, text, isResult, remark: own, warning }: Task): Row[] {
+    const spread = isResult && text !== undefined ? this.#columns.rowsOf(text) : undefined;
+    const isTooLong = spread === undefined && text !== undefined && text.length > MOST_LETTERS;
+    const remark = [warning, own ?? (isTooLong ? this.#words.elsewhere : undefined)].filter(Boolean).join("; ");
+    const whole = spread === undefined && !isTooLong ? text?.trimEnd() : undefined;
+    return (spread ?? [[]]).map((values) => ({ asked, values, whole, remark: remark || undefined }));
   }
 }

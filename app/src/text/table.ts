@@ -5,8 +5,13 @@ export const tableWords = texts({
   en: {
     headerLine: "Header line number",
     allRows: "Include unit and total rows as tasks",
+    skipRows: "Leave out unit and total rows",
     noHeader: "The table is read without a header, so every row is a task. If it has one, enter its line number.",
-    assumed: (line: number) => `Line ${line} is taken as the header, so it is no task. If there is no header, enter 0.`,
+    unclearHeader: (line: number) => `Line ${line} could be the header or a row of data.`,
+    unclearHeaderHint: (line: number) =>
+      `Below the table, enter ${line} as the header line number, or 0 if there is no header.`,
+    unclearRow: (line: number) => `Line ${line} could be a row of data, or the units or totals of the other rows.`,
+    unclearRowHint: "Below the table, choose whether such rows are tasks.",
     titles: (line: number) => `Left out: the title above line ${line}.`,
     units: (line: string) => `Left out: the units in line ${line}.`,
     totals: (n: number, lines: string) => `Left out: the totals in ${n === 1 ? "line" : "lines"} ${lines}.`,
@@ -27,8 +32,13 @@ export const tableWords = texts({
   ko: {
     headerLine: "열 이름이 있는 줄",
     allRows: "단위 행과 합계 행도 일감으로 만들기",
+    skipRows: "단위 행과 합계 행 빼기",
     noHeader: "열 이름이 없는 표로 읽어 모든 행을 일감으로 만듭니다. 열 이름이 있다면 그 줄 번호를 적어 주세요.",
-    assumed: (line: number) => `${line}번째 줄은 열 이름으로 보고 일감에서 뺐습니다. 열 이름이 없다면 0을 적어 주세요.`,
+    unclearHeader: (line: number) => `${line}번째 줄이 열 이름인지 데이터인지 알 수 없습니다.`,
+    unclearHeaderHint: (line: number) =>
+      `열 이름이라면 표 아래에 줄 번호(${line})를, 열 이름이 없다면 0을 적어 주세요.`,
+    unclearRow: (line: number) => `${line}번째 줄이 데이터인지, 다른 행들의 단위나 합계인지 알 수 없습니다.`,
+    unclearRowHint: "이런 행을 일감으로 만들지 표 아래에서 골라 주세요.",
     titles: (line: number) => `${line}번째 줄 위의 제목은 뺐습니다.`,
     units: (line: string) => `단위가 적힌 ${line}번째 줄은 뺐습니다.`,
     totals: (_: number, lines: string) => `합계가 적힌 줄은 뺐습니다: ${lines}`,

@@ -22,13 +22,15 @@ describe("posting work, in a real browser", function () {
     const { page, errors } = await stage.page("#/new", { width: 360 });
     await page.locator("[data-drop=inputs]").getByRole("radio").nth(2).check({ force: true });
     await page.locator("#new-text").fill("Loans of May\n\nname;sum;rate\n;EUR;%\nKim;100;2\nLee;250;3\nTotal;350;");
+    await page.getByText("Line 7 could be a row of data, or the units or totals of the other rows.").waitFor();
+    await page.getByLabel("Leave out unit and total rows").check();
     await page.getByText("Left out: the totals in line 7.").waitFor();
     const env = { name: ".env", mimeType: "text/plain", buffer: Buffer.from("A=1") };
     await page.locator("[data-drop=data] input[multiple]").setInputFiles(env);
     await page.locator(".new-secrets", { hasText: ".env (environment file)" }).waitFor();
     await page.getByText("Left out: the totals in line 7.").waitFor();
     expect(await page.locator(".new-table p").allTextContents()).to.have.length(3);
-    expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim,100,2$/);
+    expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim;100;2$/);
     expect(await barriers(page)).to.deep.equal([]);
     await page.getByLabel("Include unit and total rows as tasks").check();
     await page.locator(".new-seen", { hasText: "4 tasks" }).waitFor();

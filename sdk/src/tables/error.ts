@@ -6,6 +6,10 @@ export type TableProblem =
   | { readonly kind: "noNames"; readonly line: number }
   /** Its first row holds numbers, or other data: `cell` then looks like the values below it. */
   | { readonly kind: "numbers"; readonly line: number; readonly cell?: string }
+  /** Nothing shows whether its first row, written as `text`, is the header or data. */
+  | { readonly kind: "unclearHeader"; readonly line: number; readonly text: string }
+  /** A row, written as `text`, may be data, or hold the `units` or `totals` of the other rows. */
+  | { readonly kind: "unclearRow"; readonly line: number; readonly text: string; readonly mayBe: "units" | "totals" }
   /** Quotes are broken, as `cause` says; `inNames`: in the first row. */
   | { readonly kind: "quotes"; readonly line: number; readonly cause: string; readonly inNames: boolean }
   /** A row has more `cells` than `namesLine` has `columns`; `doubt` is the line of another row that may hold the names. */

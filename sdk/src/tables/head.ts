@@ -10,6 +10,8 @@ const SAMPLE_SIZE = 2 ** 20;
 /** Excel's own way to say what stands between cells, in a first line. */
 const SEPARATOR_LINE = /^"?sep=(.)"?$/i;
 const SEPARATORS = [",", ";", "\t"];
+/** More rows above a header, besides comments, may be a table of their own. */
+const MAX_TITLES = 5;
 
 /** How a table begins. */
 export interface TableHead {
@@ -20,8 +22,8 @@ export interface TableHead {
   readonly isGuessed: boolean;
   /** The line of another row that may hold the names. */
   readonly doubt: number | undefined;
-  /** @internal Whether the first row is the header only by default: nothing tells it from the rows below. */
-  readonly isAssumed?: boolean;
+  /** The row of the names as it is written, if there is one. */
+  readonly namesText?: string;
   /** The first rows below it. */
   readonly below: readonly CsvRecord[];
 }
@@ -39,11 +41,11 @@ export interface HeadOptions {
 /**
  * Finds what stands between the cells of a table, and the names of its columns, also below titles.
  *
- * @throws TableError, and what reading its lines throws.
+ * @throws TableError, also if the first row could be the header or data; and what reading its lines throws.
  *
  * @example
  * const head = await tableHead(lines);
- * for await (const cells of tableRows(lines, head)) inputs.push(rowText(cells));
+ * for await (const { text } of tableRecords(lines, head)) inputs.push(text);
  */
 export async function tableHead(lines: TableLines, options: HeadOptions = {}): Promise<TableHead> {
   const { headerLine, mayBeNameless = false, isHeader } = options;
@@ -71,7 +73,12 @@ export async function tableHead(lines: TableLines, options: HeadOptions = {}): P
     cells,
     head.below.map((row) => row.cells),
   );
-  if (first.kind !== "data") return first.kind === "header" ? head : { ...head, isAssumed: true };
+  if (first.kind !== "data") {
+    // Reading the rows names the problem of a table that has none, or wider ones.
+    const isBroken = head.below.length === 0 || head.below.some((row) => row.cells.length > cells.length);
+    if (first.kind === "header" || isBroken) return head;
+    throw new TableError({ kind: "unclearHeader", line, text: head.namesText ?? "" });
+  }
   if (mayBeNameless) return nameless();
   throw new TableError({ kind: "numbers", line, cell: first.cell });
 }
@@ -119,7 +126,7 @@ function headBy(sample: string, separator: string, mayGuess: boolean): TableHead
   const at = guess?.isSure === true ? guess.at : 0;
   const names = records[at];
   const doubt = guess?.isSure === false ? records[guess.at]?.line : undefined;
-  return names && { separator, names, isGuessed: at > 0, doubt, below: records.slice(at + 1) };
+  return names && { separator, names, namesText: names.text, isGuessed: at > 0, doubt, below: records.slice(at + 1) };
 }
 
 /** Rows that have all the columns; more columns decide between equals. */
@@ -130,14 +137,13 @@ function fitOf({ names, below }: TableHead): number {
 }
 
 /**
- * The first row of words that fills the table's width, where only rows of a cell or two stand above it. It is sure if an empty
- * line parts it from them, or numbers stand below it.
+ * The first row of words that fills the table's width, where only rows of a cell or two stand above it. It is sure if those
+ * cannot be rows of the table, and an empty line parts it from them or numbers stand below it.
  */
 function namesBelowTitles(
   records: readonly CsvRecord[],
 ): { readonly at: number; readonly isSure: boolean } | undefined {
   const width = Math.max(...records.map(({ cells }) => cells.length));
-  const filled = ({ cells }: CsvRecord): number => cells.filter((cell) => cell !== "").length;
   const at = records.findIndex((row) => filled(row) > 2 || (width === 2 && filled(row) === 2));
   const [above, names] = [records[at - 1], records[at]];
   if (above === undefined || names === undefined || names.cells.length < width || filled(names) < width - 1)
@@ -148,8 +154,22 @@ function namesBelowTitles(
     return undefined;
   const below = records.slice(at + 1, at + 3);
   const hasNumbers = below.some(({ cells }) => cells.some((cell) => isNumberCell(cell) && !YEAR.test(cell)));
-  return { at, isSure: below.length > 0 && (hasNumbers || names.line > above.line + 1) };
+  const isApart = hasNumbers || names.line > above.line + 1;
+  return { at, isSure: isApart && areTitles(records.slice(0, at), records.slice(at + 1)) };
 }
+
+/** Titles are few, begin with words, and fill fewer columns than most rows of the table. */
+function areTitles(above: readonly CsvRecord[], below: readonly CsvRecord[]): boolean {
+  const titles = above.filter(({ cells }) => !cells[0]?.startsWith("#"));
+  const width = Math.max(0, ...titles.map(filled));
+  return (
+    titles.length <= MAX_TITLES &&
+    !titles.some(({ cells: [cell = ""] }) => isNumberCell(cell) && !YEAR.test(cell)) &&
+    2 * below.filter(({ cells }) => cells.length > width).length > below.length
+  );
+}
+
+const filled = ({ cells }: CsvRecord): number => cells.filter((cell) => cell !== "").length;
 
 function refuseRowless(sample: string, separator: string): never {
   const { line, problem: cause } = parseBlock(sample, separator, 1, true);

@@ -17,8 +17,14 @@ export interface CsvRecord {
   readonly cells: readonly string[];
 }
 
+/** A row together with its text. */
+export interface WrittenRecord extends CsvRecord {
+  /** The row as it is written, with its separators and quotes, and without its line break. */
+  readonly text: string;
+}
+
 interface Block {
-  readonly records: readonly CsvRecord[];
+  readonly records: readonly WrittenRecord[];
   /** What belongs to a row that goes on or is broken, and its line. */
   readonly rest: string;
   readonly line: number;
@@ -27,12 +33,12 @@ interface Block {
 }
 
 /** The rows of a table, block by block. Throws TableError, and what reading its lines throws. */
-export async function* csvRecords(lines: TableLines, separator: string): AsyncGenerator<CsvRecord> {
+export async function* csvRecords(lines: TableLines, separator: string): AsyncGenerator<WrittenRecord> {
   let block: string[] = [];
   let size = 0;
   let enough = BLOCK;
   let next = 1;
-  const take = function* (last: boolean): Generator<CsvRecord> {
+  const take = function* (last: boolean): Generator<WrittenRecord> {
     const { records, rest, line, problem } = parseBlock(`${block.join("\n")}\n`, separator, next, last);
     yield* records;
     if (problem !== undefined) throw new TableError({ kind: "quotes", line, cause: problem, inNames: false });
@@ -49,7 +55,7 @@ export async function* csvRecords(lines: TableLines, separator: string): AsyncGe
 
 /** The rows of whole lines, up to one that goes on or is broken. @param last Whether nothing follows. */
 export function parseBlock(text: string, separator: string, firstLine = 1, last = false): Block {
-  const records: CsvRecord[] = [];
+  const records: WrittenRecord[] = [];
   let [taken, line] = [0, firstLine];
   let problem: string | undefined;
   Papa.parse<string[]>(text, {
@@ -65,12 +71,25 @@ export function parseBlock(text: string, separator: string, firstLine = 1, last 
       }
       const cells = data.map((cell) => cell.trim());
       const end = cells.findLastIndex((cell) => cell !== "") + 1;
-      if (end > 0) records.push({ line, cells: cells.slice(0, end) });
+      if (end > 0) records.push({ line, cells: cells.slice(0, end), text: raw.replace(/\n$/, "") });
       taken += raw.length;
       line += raw.split("\n").length - 1;
     },
   });
   return { records, rest: text.slice(taken), line, problem };
+}
+
+/** The cells of a row as values: spaces within quotes belong to them. */
+export function valuesOf({ cells, text }: WrittenRecord, separator: string): readonly string[] {
+  if (!/"\s|\s"/.test(text)) return cells;
+  const [written = []] = Papa.parse<string[]>(text, { newline: "\n", delimiter: separator }).data;
+  return written.map((cell) => (text.includes(`"${cell.replaceAll('"', '""')}"`) ? cell : cell.trim()));
+}
+
+/** The cells of one row that is written as `text`, without empty ones at the end. */
+export function rowCells(text: string, separator: string): readonly string[] {
+  const [record] = parseBlock(text, separator, 1, true).records;
+  return record === undefined ? [text] : valuesOf(record, separator).slice(0, record.cells.length);
 }
 
 /** A text whose lines above one are empty: titles need not be CSV. */

@@ -18,19 +18,26 @@ export const isNumberCell = (cell: string): boolean => NUMBER.test(cell);
 /** Whether a cell stands for an unknown value, or for one that a column of numbers may have too. */
 export const isMissingCell = (cell: string): boolean => NO_VALUE.test(cell);
 
-/** Whether a row has units where those below it have numbers, and nothing else. */
-export function isUnits(row: readonly string[], below: readonly (readonly string[])[]): boolean {
+/** What a row is. `unclear`: it looks like units or totals, but data could look the same. */
+export type Verdict = "summary" | "unclear" | "data";
+
+/** Judges whether a row has units where those below it have numbers, and nothing else. */
+export function judgeUnits(row: readonly string[], below: readonly (readonly string[])[]): Verdict {
   const hasNumbers = (column: number): boolean =>
     2 * below.filter((cells) => isNumberCell(cells[column] ?? "")).length > below.length;
   const units = row.filter((cell, column) => hasNumbers(column) && cell !== "" && cell !== "-");
   const others = row.filter((cell, column) => !hasNumbers(column) && cell !== "");
   const isPlain = (cell: string): boolean => UNIT.test(cell) || BRACKETS.test(cell);
-  return (
+  const looksLikeUnits =
     units.every((cell) => !/^[-+.]?\d/.test(cell.replace(/^1\//, "")) && !NO_VALUE.test(cell)) &&
     others.every((cell) => UNITS_LABEL.test(cell) || isPlain(cell)) &&
     (units.some(isPlain) || (row.length > 1 && row.every((cell) => cell === "" || cell === "-"))) &&
-    below.every((cells) => !row.some((cell, column) => units.includes(cell) && cells[column] === cell))
-  );
+    below.every((cells) => !row.some((cell, column) => units.includes(cell) && cells[column] === cell));
+  if (!looksLikeUnits) return "data";
+  // `m` may be a sex, `L` a size, and `(5)` a negative amount.
+  const hasValue = units.map((cell) => cell.slice(1, -1)).some((inner) => isNumberCell(inner) || NO_VALUE.test(inner));
+  const isClear = row.length > 1 && !hasValue && others.every((cell) => UNITS_LABEL.test(cell) || BRACKETS.test(cell));
+  return isClear ? "summary" : "unclear";
 }
 
 /** A cell's number where a point begins its decimals, and where a comma does; each with what it may be rounded by. */
@@ -70,27 +77,31 @@ export class Totals {
   readonly #all = new Sums();
   /** Of the rows since the last totals. */
   #part: Sums | undefined;
-  #follows = false;
+  #previous: Verdict | "doubtful" = "data";
 
-  /** `doubtful`: it is called so, but does not add up. */
-  judge(cells: readonly string[]): "totals" | "doubtful" | "data" {
-    const verdict = cells.length > 1 ? this.#verdictOn(cells) : "data";
-    this.#follows = verdict === "totals";
+  /** `doubtful`: it is called a total, but does not add up. */
+  judge(cells: readonly string[]): Verdict | "doubtful" {
+    this.#previous = cells.length > 1 ? this.#verdictOn(cells) : "data";
     if (this.#follows) this.#part = new Sums();
     else if (cells.length > 1) for (const sums of [this.#all, this.#part]) sums?.add(cells);
-    return verdict;
+    return this.#previous;
   }
 
-  #verdictOn(cells: readonly string[]): "totals" | "doubtful" | "data" {
+  get #follows(): boolean {
+    return this.#previous === "summary" || this.#previous === "unclear";
+  }
+
+  #verdictOn(cells: readonly string[]): Verdict | "doubtful" {
     const [label, ...words] = cells.filter((cell) => cell !== "" && cell !== "-" && !isNumberCell(cell));
     const isSum = (rows: number) => (cell: string, column: number) =>
       [this.#all, this.#part].some((sums) => sums?.has(cell, column, rows));
     if (label === undefined) {
-      return cells[0] === "" && cells.every((cell, at) => cell === "" || isSum(3)(cell, at)) ? "totals" : "data";
+      return cells[0] === "" && cells.every((cell, at) => cell === "" || isSum(3)(cell, at)) ? "unclear" : "data";
     }
     if (words.length > 0) return "data";
-    if (TOTALS.test(label) || (this.#follows && MEANS.test(label))) return "totals";
+    if (TOTALS.test(label)) return cells.some(isSum(1)) ? "summary" : "unclear";
+    if (this.#follows && MEANS.test(label)) return this.#previous;
     if (!MAYBE_TOTALS.test(label)) return "data";
-    return cells.some(isSum(2)) ? "totals" : "doubtful";
+    return cells.some(isSum(2)) ? "unclear" : "doubtful";
   }
 }

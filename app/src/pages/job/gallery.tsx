@@ -2,7 +2,7 @@ import type { CSSProperties, JSX } from "preact";
 import { endingOf } from "../../core/ending.ts";
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
-import type { Table } from "../../core/table.ts";
+import { shownTable } from "../../core/shown-table.ts";
 import type { Delay } from "../../data/job-results.ts";
 import { faceOf, Picture } from "../../parts/picture.tsx";
 import { jobWords as t } from "../../text/job.ts";
@@ -37,24 +37,13 @@ export function Gallery({ slots, open, pieces }: GalleryProps): JSX.Element {
   const faces = slots.flatMap(({ output }) => (output === undefined ? [] : [faceOf(output)]));
   const pictures = faces.filter((face) => face?.kind === "picture").length;
   if (pictures * 2 > faces.length) return <Pictures slots={slots} open={open} pieces={pieces} />;
-  const tables = tablesOf(slots);
-  return tables === undefined ? <Lines slots={slots} open={open} /> : <Sheet tables={tables} open={open} />;
-}
-
-/** All results as parts of one table, if they have the same columns. */
-function tablesOf(
-  slots: readonly Slot[],
-): readonly { readonly task: number; readonly table: Table; readonly isSuspect: boolean }[] | undefined {
-  const tables = slots.flatMap(({ task, output, isSuspect }) => {
-    const face = output && faceOf(output);
-    return face?.kind === "table" ? [{ task, table: face.table, isSuspect }] : [];
-  });
-  const arrived = slots.filter(({ output }) => output !== undefined).length;
-  const columns = ({ table }: { readonly table: Table }): string =>
-    table.columns?.join() ?? String(table.rows[0]?.length);
-  const [first] = tables;
-  if (first === undefined || tables.length < arrived) return undefined;
-  return tables.every((one) => columns(one) === columns(first)) ? tables : undefined;
+  const results = slots.flatMap(({ task, output, isSuspect }) =>
+    output === undefined ? [] : [{ task, isSuspect, asked: output.asked && firstLine(output.asked) }],
+  );
+  // A table has no place to say that a task failed.
+  const hasFailures = slots.some(({ output }) => output !== undefined && output.ending !== "well");
+  const table = hasFailures ? undefined : shownTable(faces, t.answer);
+  return table === undefined ? <Lines slots={slots} open={open} /> : <Sheet {...{ table, results, open }} />;
 }
 
 /** The place of a piece in the whole picture: pieces arrive in any order. */
@@ -109,7 +98,7 @@ function summaryOf(output: Output): string {
   }
   const { printed } = output;
   if (printed === undefined) return t.noOutput;
-  return printed.kind === "text" || printed.kind === "table" ? firstLine(printed.text) : t.data(sizeOf(printed));
+  return printed.kind === "text" ? firstLine(printed.text) : t.data(sizeOf(printed));
 }
 
 function Lines({ slots, open }: GalleryProps): JSX.Element {

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { endingOf } from "../../core/ending.ts";
 import { numberOf, bytes as sizeText } from "../../core/format.ts";
 import type { Content, Output } from "../../core/outputs.ts";
+import { shownTable } from "../../core/shown-table.ts";
 import { Picture } from "../../parts/picture.tsx";
 import { save } from "../../parts/save.ts";
 import { jobWords as t } from "../../text/job.ts";
@@ -15,10 +16,11 @@ export const sizeOf = ({ bytes, storedBytes }: Content): string =>
 function Shown({ content, task, label }: { readonly content: Content; readonly task: number; readonly label: string }) {
   if (content.kind === "picture") return <Picture bytes={content.bytes} type={content.type} label={label} />;
   if (content.kind === "data") return <p class="note">{t.data(sizeOf(content))}</p>;
+  const table = shownTable([content], t.answer);
   return (
     <>
-      {content.kind === "table" ? (
-        <Sheet tables={[{ task, table: content.table }]} />
+      {table !== undefined ? (
+        <Sheet table={table} results={[{ task }]} />
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reached by keyboard
         <pre tabIndex={0}>{content.text}</pre>

@@ -40,6 +40,10 @@ function tableProblem(table: TableProblem): Words {
     case "noNames":
     case "numbers":
       return { message: tableWords.noNames(table.line), hint: tableWords.noNamesHint };
+    case "unclearHeader":
+      return { message: tableWords.unclearHeader(table.line), hint: tableWords.unclearHeaderHint(table.line) };
+    case "unclearRow":
+      return { message: tableWords.unclearRow(table.line), hint: tableWords.unclearRowHint };
     case "quotes":
       return { message: tableWords.quotes(table.line), hint: tableWords.quotesHint };
     case "wide":

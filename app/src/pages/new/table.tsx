@@ -15,10 +15,9 @@ function linesText(lines: readonly number[]): string {
 }
 
 function notesOf(table: TableNotes): readonly string[] {
-  const { hasTitles, isAssumed, namesLine, units, totals, doubtful, footnote } = table;
+  const { hasTitles, namesLine, units, totals, doubtful, footnote } = table;
   return [
     ...(namesLine === 0 ? [t.noHeader] : []),
-    ...(isAssumed ? [t.assumed(namesLine)] : []),
     ...(hasTitles ? [t.titles(namesLine)] : []),
     ...(units.length === 0 ? [] : [t.units(linesText(units))]),
     ...(totals.length === 0 ? [] : [t.totals(totals.length, linesText(totals))]),
@@ -34,10 +33,13 @@ interface TableProps {
 
 /** What of a table is no task, and how to say otherwise. */
 export function TablePart({ desk, inputs }: TableProps): JSX.Element {
-  const { headerLine, allRows = false } = inputs;
-  const table = desk.trial.value.seen?.table;
+  const { headerLine, allRows } = inputs;
+  const { seen, problem } = desk.trial.value;
+  const table = seen?.table;
   const notes = table === undefined ? [] : notesOf(table);
   const hasSummaries = table !== undefined && table.units.length + table.totals.length > 0;
+  const isUnclear = problem?.problem === "table" && problem.table.kind === "unclearRow";
+  const choices = hasSummaries || isUnclear || allRows !== undefined ? [true, false] : [];
   return (
     <div class="new-table">
       <div role="status">
@@ -60,16 +62,17 @@ export function TablePart({ desk, inputs }: TableProps): JSX.Element {
           }
         />
       </label>
-      {hasSummaries || inputs.allRows !== undefined ? (
-        <label>
+      {choices.map((all) => (
+        <label key={all}>
           <input
-            type="checkbox"
-            checked={allRows}
-            onChange={({ currentTarget }) => desk.change({ inputs: { ...inputs, allRows: currentTarget.checked } })}
+            type="radio"
+            name="all-rows"
+            checked={allRows === all}
+            onChange={() => desk.change({ inputs: { ...inputs, allRows: all } })}
           />
-          {t.allRows}
+          {all ? t.allRows : t.skipRows}
         </label>
-      ) : null}
+      ))}
     </div>
   );
 }

@@ -1,29 +1,28 @@
 import { parse } from "node:path";
+import { cliError } from "../../../errors.ts";
+import { excerpt } from "./reading.ts";
 
 /** What people write where only a name is wanted. */
 const ANY_NAME = /^(|_|name|prog|program|main|app|script|task|argv0|python3?|node|ruby|.*\.wasm)$/i;
-/** Neither an option, nor a number, nor a file. */
-const WORD = /^\p{L}[\p{L}\p{N}_-]*$/u;
-
-/** Whether an argument is a program's file, in whatever folder, or its name without the ending. */
-export function isNameOf(program: string, argument: string): boolean {
-  const { base, name } = parse(program);
-  return [base, name].includes(argument.split(/[\\/]/).at(-1) ?? "");
-}
 
 /**
- * The word that a file has in the place of the program's name, if it has one: all its `args` begin with it, and it is one
- * that stands for any name, or there are several of them. Such files are written as C has its `argv`.
+ * Refuses a file whose `args` may be written as C has its `argv`: all begin with the same name of the program.
  *
  * @param firsts The first one of each task's `args`.
+ * @throws CliError USAGE.
  */
-export async function sharedName(firsts: AsyncIterable<string>): Promise<string | undefined> {
+export async function refuseProgramName(file: string, program: string, firsts: AsyncIterable<string>): Promise<void> {
+  const { base, name } = parse(program);
+  const isName = (word: string): boolean =>
+    ANY_NAME.test(word) || [base, name].includes(word.split(/[\\/]/).at(-1) ?? "");
   let shared: string | undefined;
-  let several = false;
   for await (const first of firsts) {
-    if (shared === undefined ? !ANY_NAME.test(first) && !WORD.test(first) : first !== shared) return undefined;
-    several = shared !== undefined;
-    shared = first;
+    shared ??= first;
+    if (first !== shared || !isName(first)) return;
   }
-  return shared !== undefined && (several || ANY_NAME.test(shared)) ? shared : undefined;
+  if (shared === undefined) return;
+  const word = excerpt(JSON.stringify(shared));
+  throw cliError("USAGE", `${file}: all "args" begin with ${word}, which could be an argument or the program's name.`, {
+    hint: `If it is the name, remove it. If it is an argument, write "argv": ["${excerpt(base)}", ${word}, ...] instead of "args".`,
+  });
 }

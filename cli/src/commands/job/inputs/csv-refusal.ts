@@ -28,6 +28,16 @@ function refusalOf(name: string, problem: TableProblem): Error {
         hint: `${NO_HEADER_HINT} If these are the column names, give --header-line ${line}.`,
       });
     }
+    case "unclearHeader":
+      return cliError("USAGE", `${name}, line ${line} could be the header or a row of data: ${excerpt(problem.text)}`, {
+        hint: `${NO_HEADER_HINT} If these are the column names, give --header-line ${line}.`,
+      });
+    case "unclearRow": {
+      const what = `could be a row of data or the ${problem.mayBe} of the other rows`;
+      return cliError("USAGE", `${name}, line ${line} ${what}: ${excerpt(problem.text)}`, {
+        hint: "To make it a task, give --all-rows. To skip rows of units and totals, give --no-all-rows.",
+      });
+    }
     case "quotes":
       return cliError("USAGE", `${name}, line ${line}: ${problem.cause}.`, {
         hint: problem.inNames

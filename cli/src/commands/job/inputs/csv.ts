@@ -1,7 +1,12 @@
-import { rowText, type SummaryLines, TableError, type TableHead, tableHead, tableRows } from "@conun/sdk/tables";
-import Papa from "papaparse";
+import {
+  rowText,
+  type SummaryLines,
+  type TableHead,
+  tableHead,
+  tableRecords,
+  type WrittenRecord,
+} from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
-import { localPath } from "../placeholders/local-files.ts";
 import { refuseTable } from "./csv-refusal.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
@@ -12,51 +17,63 @@ export interface TableOptions {
   readonly rows?: RowForm | undefined;
   /** The line that names the columns; the first one below the titles. With 0, there is none. */
   readonly headerLine?: number | undefined;
-  /** Whether rows of units and totals are tasks, too. */
+  /** Whether rows of units and totals are tasks, too. Without it, a row that could be either is refused. */
   readonly allRows?: boolean | undefined;
 }
 
 /** Whether a table's first row is known to be its header, whatever it looks like. */
 export type IsHeader = (cells: readonly string[]) => boolean;
 
+/** Marks rows that are not plain CSV. Releases up to 0.3.0 rewrote those, so their stored tasks must not be reused. */
+export const VERBATIM = "verbatim";
+
 /** Lines that a note names. */
 const NAMED = 5;
 
 /**
- * Each row of a table below the one that names the columns is the standard input of a task: with commas, whatever the file has
- * between its cells, or as JSON.
+ * Each row of a table below the one that names the columns is the standard input of a task: as it is written, or as JSON.
  *
  * @throws CliError USAGE naming line and cause, INPUTS_EMPTY.
  */
 export async function readTable(text: Text, options: TableOptions, isHeader?: IsHeader): Promise<Reading> {
-  const { rows: form = "cells", headerLine, allRows = false } = options;
+  const { rows: form = "cells", headerLine, allRows } = options;
   if (headerLine === 0 && form !== "cells") {
     throw cliError("USAGE", `--rows ${form} needs column names, but --header-line 0 says that there are none.`, {
       hint: "Add a header to the table, or use --rows cells.",
     });
   }
   // Whoever asks for the columns' names has a header.
-  const head = await headOf(text, headerLine, form === "cells" ? isHeader : () => true);
+  const known = { headerLine, isHeader: form === "cells" ? isHeader : () => true };
+  const head = await tableHead(text.lines, known).catch((error: unknown) => refuseTable(text.name, error));
   const hasNames = head.names.line > 0;
   const columns = hasNames ? head.names.cells : head.names.cells.map((_, column) => String(column + 1));
-  const write = writerOf(form, columns, `${text.name}, line ${head.names.line}`);
+  const write = writerOf(form, head, `${text.name}, line ${head.names.line}`);
   let found: SummaryLines = { units: [], totals: [], doubtful: [] };
-  const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {
+  let differsFromCsv = false;
+  const records = async function* (): AsyncGenerator<WrittenRecord> {
     try {
-      found = yield* tableRows(text.lines, head, allRows, onLine);
+      found = yield* tableRecords(text.lines, head, allRows);
     } catch (error) {
       refuseTable(text.name, error);
     }
   };
+  const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {
+    for await (const { line, cells } of records()) {
+      onLine?.(line);
+      yield cells;
+    }
+  };
   const read = async function* (): AsyncGenerator<string> {
-    for await (const cells of rows()) yield write(cells);
+    for await (const record of records()) {
+      differsFromCsv ||= record.text !== rowText(record.cells);
+      yield write(record);
+    }
   };
   return {
     read,
     rows: { columns, separator: head.separator, read: rows },
     notes: () => [
       ...(head.isGuessed ? [guessNote(text, head)] : []),
-      ...(head.isAssumed ? [assumedNote(text, head)] : []),
       ...(options.rows === undefined && hasNames && columns.length > 1 ? [cellsNote(columns)] : []),
       ...summaryNotes(found),
     ],
@@ -64,25 +81,9 @@ export async function readTable(text: Text, options: TableOptions, isHeader?: Is
       ...(form === "cells" ? [] : [form]),
       ...(headerLine !== undefined || head.isGuessed ? [`names ${head.names.line}`] : []),
       ...[...found.units, ...found.totals].map((line) => `without ${line}`),
+      ...(differsFromCsv && form !== "objects" ? [VERBATIM] : []),
     ],
   };
-}
-
-async function headOf(text: Text, headerLine: number | undefined, isHeader: IsHeader | undefined): Promise<TableHead> {
-  const head = await tableHead(text.lines, { headerLine, isHeader }).catch((error: unknown) =>
-    refuseTable(text.name, error),
-  );
-  if (!head.isAssumed || head.below.length === 0) return head;
-  // Names of folders look like any other words.
-  const isLocal = (cell: string | undefined): boolean => localPath(text.folder, cell ?? "") !== undefined;
-  const { line, cells } = head.names;
-  const cell = cells.find((name, column) => isLocal(name) && head.below.every((row) => isLocal(row.cells[column])));
-  return cell === undefined ? head : refuseTable(text.name, new TableError({ kind: "numbers", line, cell }));
-}
-
-function assumedNote({ name }: Text, { names: { line, cells } }: TableHead): string {
-  const choice = `--header-line 0 makes it a task, --header-line ${line} hides this`;
-  return `warning: ${name}: line ${line} is taken as the header, so it is no task: ${excerpt(rowText(cells))} (${choice})`;
 }
 
 /** What is said of rows that tasks read as cells, where nobody has asked for that. */
@@ -91,15 +92,16 @@ export function cellsNote(columns: readonly string[]): string {
   return `${order} (--rows objects or --rows header includes the names)`;
 }
 
-function writerOf(form: RowForm, columns: readonly string[], where: string): (cells: readonly string[]) => string {
-  if (form === "cells") return rowText;
+function writerOf(form: RowForm, { names, namesText }: TableHead, where: string): (row: WrittenRecord) => string {
+  if (form === "cells") return ({ text }) => text;
+  const columns = names.cells;
   const twice = columns.find((name, at) => columns.indexOf(name) !== at);
   if (twice !== undefined) {
     const which = twice === "" ? "have no name" : `are called "${excerpt(twice)}"`;
     throw cliError("USAGE", `${where}: two columns ${which}.`, { hint: "Give each column a unique name." });
   }
-  if (form === "header") return (cells) => `${Papa.unparse([columns, cells], { newline: "\n" })}\n`;
-  return (cells) => JSON.stringify(Object.fromEntries(columns.map((name, column) => [name, cells[column]])));
+  if (form === "header") return ({ text }) => `${namesText}\n${text}\n`;
+  return ({ cells }) => JSON.stringify(Object.fromEntries(columns.map((name, column) => [name, cells[column]])));
 }
 
 function guessNote({ name }: Text, { names }: TableHead): string {

@@ -75,6 +75,8 @@ export interface OpenInputsOptions {
   readonly allowsFiles?: boolean | undefined;
   /** Without it, a table whose header looks like data is refused. */
   readonly isHeader?: IsHeader | undefined;
+  /** Whether rows that could be units or totals are skipped instead of refused, unless the source asks for all rows. */
+  readonly skipsTotals?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called with the number of inputs that were looked at, now and then. */
   readonly onRead?: ((count: number) => void) | undefined;
@@ -205,10 +207,11 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
 
 type ReaderOf = (text: Text) => Reading | Promise<Reading>;
 
-function textOf(source: InputSource, { program, isHeader }: OpenInputsOptions): readonly [TextKind, string, ReaderOf] {
-  const { lines, csv, jsonl } = source;
+function textOf(source: InputSource, options: OpenInputsOptions): readonly [TextKind, string, ReaderOf] {
+  const { program, isHeader, skipsTotals } = options;
+  const { lines, csv, jsonl, allRows = skipsTotals ? false : undefined } = source;
   if (lines !== undefined) return ["lines", lines, readLines];
-  if (csv !== undefined) return ["csv", csv, (text) => readTable(text, source, isHeader)];
+  if (csv !== undefined) return ["csv", csv, (text) => readTable(text, { ...source, allRows }, isHeader)];
   return ["jsonl", jsonl as string, (text) => readJson(text, program)];
 }
 

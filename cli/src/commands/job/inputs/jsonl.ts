@@ -1,17 +1,18 @@
 import { basename, resolve } from "node:path";
 import type { TaskInput } from "@conun/sdk";
 import type { FileTask } from "@conun/sdk/internal/node";
+import { jsonMembers } from "@conun/sdk/tables";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
-import { isNameOf, sharedName } from "./arguments.ts";
+import { refuseProgramName } from "./arguments.ts";
 import { type JsonValue, jsonValues } from "./json-values.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
 const SEED = 'must be a non-negative whole number, or "0x" and up to 64 hexadecimal digits';
-const ARGUMENT = "must be text or a number; write numbers of more than 15 digits in quotes";
 
-const exact = z.number().refine((value) => !Number.isInteger(value) || Number.isSafeInteger(value), ARGUMENT);
-const argumentList = z.array(z.union([z.string(), exact, z.boolean()], ARGUMENT).transform(String));
+const argumentList = z.array(
+  z.union([z.string(), z.number(), z.boolean()], "must be text or a number").transform(String),
+);
 
 const jsonTask = z.strictObject({
   stdin: z.string().optional(),
@@ -72,13 +73,12 @@ async function readTasks(text: Text, program: string): Promise<Omit<Reading, "ro
   const firsts = async function* (): AsyncGenerator<string> {
     for await (const value of jsonValues(text)) yield* parseTask(value).args?.slice(0, 1) ?? [];
   };
-  const shared = await sharedName(firsts());
+  await refuseProgramName(text.name, program, firsts());
   const name = basename(program);
-  /** The first arguments that had no name before them. */
+  /** The first task's `args`. */
   let completed: readonly string[] | undefined;
   const withName = (args: readonly string[] | undefined): readonly string[] | undefined => {
-    const [first] = args ?? [];
-    if (args === undefined || first === undefined || first === shared || isNameOf(program, first)) return args;
+    if (args === undefined || args.length === 0) return args;
     completed ??= args;
     return [name, ...args];
   };
@@ -96,16 +96,12 @@ async function readTasks(text: Text, program: string): Promise<Omit<Reading, "ro
       };
     }
   };
-  const notes = (): readonly string[] => {
-    if (completed !== undefined) return [`tasks run like this one: ${excerpt([name, ...completed].join(" "))}`];
-    if (shared === undefined || isNameOf(program, shared)) return [];
-    const taken = `all "args" begin with "${excerpt(shared)}", which is treated as the program's name, not as an argument`;
-    return [`warning: ${taken}; if it is an argument, write "${excerpt(name)}" before it`];
-  };
+  const notes = (): readonly string[] =>
+    completed === undefined ? [] : [`tasks run like this one: ${excerpt([name, ...completed].join(" "))}`];
   return { read, notes, variant: () => (completed === undefined ? [] : [name]) };
 }
 
-function parseTask({ value, where }: JsonValue): z.infer<typeof jsonFileTask> {
+function parseTask({ value, text, where }: JsonValue): z.infer<typeof jsonFileTask> {
   const result = jsonFileTask.safeParse(value);
   if (!result.success) {
     const problems = result.error.issues.map(({ path, message }) => `${path.join(".")} ${message}`.trim());
@@ -121,5 +117,12 @@ function parseTask({ value, where }: JsonValue): z.infer<typeof jsonFileTask> {
   ] as const) {
     if (one in result.data && other in result.data) throw cliError("USAGE", `${where} has both ${one} and ${other}.`);
   }
-  return result.data;
+  const key = "argv" in result.data ? "argv" : "args";
+  return key in result.data ? { ...result.data, [key]: writtenArguments(text, key) } : result.data;
+}
+
+/** Numbers keep their digits: parsing would make `1` of `1.0`, and round long integers. */
+function writtenArguments(task: string, key: string): string[] {
+  const [, list = "[]"] = jsonMembers(task)?.findLast(([name]) => name === key) ?? [];
+  return (jsonMembers(list) ?? []).map(([, written]) => (written.startsWith('"') ? JSON.parse(written) : written));
 }

@@ -31,7 +31,7 @@ export function namesColumn(options: CommandOptions, columns: readonly string[])
   if (!usesPlaceholders(options)) return false;
   const parts = wordsIn(options).flatMap((word) => parseWord(word, columns, () => undefined));
   return parts.some(
-    (part) => isPlaceholder(part) && part.column !== undefined && !/^\{\d*[./]*(:text)?\}$/.test(part.text),
+    (part) => isPlaceholder(part) && part.column !== undefined && !/^\{\d*[./]*(:text|:path)?\}$/.test(part.text),
   );
 }
 

@@ -156,8 +156,10 @@ async function findFiles(inputs: Inputs, words: readonly Word[], options: FillOp
   const mounts = new Set(mountsOf(options));
   const mountOf = (cell: string): string | undefined => (cell.startsWith("/mnt/") ? mountsIn(cell)[0] : undefined);
   const isMounted = (cell: string): boolean => mounts.has(mountOf(cell) ?? "");
+  const isDeclared = (column: number): boolean =>
+    words.flat().some((part) => isPlaceholder(part) && part.column === column && part.modifier === ":path");
   const surveys = new Map(
-    wanted.map((column) => [column, new ColumnSurvey(folder, columnsOf(inputs)?.[column] ?? "")]),
+    wanted.map((column) => [column, new ColumnSurvey(folder, columnsOf(inputs)?.[column] ?? "", isDeclared(column))]),
   );
   let where = "";
   const onLine = (line: number): void => {

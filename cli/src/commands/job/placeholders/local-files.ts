@@ -6,6 +6,8 @@ import { excerpt } from "../inputs/reading.ts";
 import { indexesToSend } from "./indexes.ts";
 
 const EXTENSION = /\.[A-Za-z]\w{0,7}$/;
+/** A header such as `path` or `run_dir` says what its column holds. */
+const PATH_HEADER = /(^|[ _.-])(path|file|filename|folder|dir|directory)s?$/i;
 
 export const isPathLike = (text: string): boolean => EXTENSION.test(text) || /[/\\]/.test(text);
 
@@ -36,10 +38,14 @@ export class ColumnSurvey {
   #firstFound: string | undefined;
   #firstMissing: { readonly cell: string; readonly where: string } | undefined;
   /** Whether a cell is clearly a local path, and not a word that happens to be a file's name. */
-  #hasPath = false;
+  #hasPath: boolean;
 
-  /** @param name The column as it is written between braces. */
-  constructor(folder: string, name: string) {
+  /**
+   * @param name The column as it is written between braces.
+   * @param isDeclared Whether the command says that it holds paths.
+   */
+  constructor(folder: string, name: string, isDeclared: boolean) {
+    this.#hasPath = isDeclared;
     this.#folder = folder;
     this.#name = excerpt(name);
   }
@@ -63,7 +69,7 @@ export class ColumnSurvey {
     this.#hasPath = (localPath(this.#folder, dirname(cell)) ?? localPath(".", cell)) !== undefined;
   }
 
-  /** @throws CliError INPUTS_UNREADABLE if it holds files, and one is missing. */
+  /** @throws CliError INPUTS_UNREADABLE if it holds files, and one is missing; USAGE if its words may or may not be paths. */
   holdsFiles(warn: (text: string) => void): boolean {
     const column = `{${this.#name}}`;
     const asText = `To pass the values as text, write {${this.#name}:text}`;
@@ -75,9 +81,11 @@ export class ColumnSurvey {
         `${column} is empty in every row, and is passed as empty text; if it stands for a file, remove it from the command`,
       );
     if (missing === undefined && namesFiles) {
-      if (this.#found > 0 && !this.#hasPath)
-        warn(`every value of ${column}, such as ${found}, names a local file or folder, so these are sent. ${asText}`);
-      return this.#found > 0;
+      if (this.#found === 0 || this.#hasPath || PATH_HEADER.test(this.#name)) return this.#found > 0;
+      const message = `The values of ${column}, such as ${found}, could be words or the local files or folders of those names.`;
+      throw cliError("USAGE", message, {
+        hint: `${asText}. To send the files or folders, write {${this.#name}:path}.`,
+      });
     }
     if (missing !== undefined && namesFiles) {
       const message = `${missing.where}: ${column} names local files, but ${this.#absenceOf(missing.cell)}.`;

@@ -8,6 +8,7 @@ const withoutExtension = (path: string): string => path.replace(/(?<=[^/])\.[^/.
 const MODIFIERS = {
   "": (value: string): string => value,
   ":text": (value: string): string => value,
+  ":path": (value: string): string => value,
   ".": withoutExtension,
   "/": (value: string): string => posix.basename(value),
   "//": (value: string): string => posix.dirname(value),
@@ -34,7 +35,7 @@ export type Columns = readonly string[] | undefined;
 export const LITERAL_HINT = "To keep braces as they are, double them, as in {{}}, or add --no-placeholders.";
 
 const BRACES = /(?<!\$)(?:\{\{([^{}]*)\}\}|\{([^{}]*)\})/g;
-const MODIFIED = /^(.*?)(:text|\/\/|\/\.|\/|\.|)$/s;
+const MODIFIED = /^(.*?)(:text|:path|\/\/|\/\.|\/|\.|)$/s;
 const NAME = /^[\p{L}\p{N}_]+([.-][\p{L}\p{N}_]+)*$/u;
 /** What precedes the start of a path: nothing, a separator or a short option. `/out/{}` continues another path. */
 const BEFORE_PATH = /(^|[\s=,:@<(|;&]|file:\/\/|(^|\s)-[A-Za-z])["']?$/;
@@ -67,7 +68,8 @@ export function parseWord(word: string, columns: Columns, onUnknown: (text: stri
       parts.push(text);
     } else {
       const isPath = meaning.column !== undefined && ["", ".", "//"].includes(meaning.modifier);
-      parts.push({ ...meaning, text, takesFile: isPath && BEFORE_PATH.test(word.slice(0, index)) });
+      const takesFile = meaning.modifier === ":path" || (isPath && BEFORE_PATH.test(word.slice(0, index)));
+      parts.push({ ...meaning, text, takesFile });
     }
   }
   return [...parts, word.slice(end)].filter((part) => part !== "");

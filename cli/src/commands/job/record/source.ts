@@ -6,6 +6,7 @@ import { withoutCredentials } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { argumentText } from "../../../output/words.ts";
+import { VERBATIM } from "../inputs/csv.ts";
 import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } from "../inputs/inputs.ts";
 import { shortId } from "../job-id.ts";
 import { checkTable, rememberTable } from "../results/joined.ts";
@@ -37,9 +38,13 @@ export async function describeInputs(given: Source, inputs: MapInputs): Promise<
   return { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
 }
 
-/** The job is posted, so its table's header is no longer in doubt. */
+/** The job is posted, so its table's header and totals are no longer in doubt. */
 const reopen = (source: Source, signal: AbortSignal): Promise<MapInputs> =>
-  openInputs(source, { ...source, allowsFiles: true, isHeader: () => true, signal });
+  openInputs(source, { ...source, allowsFiles: true, isHeader: () => true, skipsTotals: true, signal });
+
+/** Whether the inputs have the same cells as when a job got this stamp, in whatever form its tasks read them. */
+const isUnchanged = (inputs: MapInputs, stamp = ""): boolean =>
+  inputs.stamp(0, inputs.count).replace(` ${VERBATIM}`, "") === stamp.replace(` ${VERBATIM}`, "");
 
 /** As {@link originsOf}, of a job that is posted; nothing unless its inputs lie where they were, unchanged. */
 export async function recallOrigins(
@@ -51,9 +56,7 @@ export async function recallOrigins(
   if (source === undefined || tasks.length === 0) return undefined;
   const inputs = await reopen(source, signal).catch(() => undefined);
   try {
-    return inputs !== undefined && inputs.stamp(0, inputs.count) === stamp
-      ? await originsOf(inputs.rows, tasks)
-      : undefined;
+    return inputs !== undefined && isUnchanged(inputs, stamp) ? await originsOf(inputs.rows, tasks) : undefined;
   } finally {
     await inputs?.close();
   }
@@ -94,7 +97,7 @@ export async function joinLater(
   }
   const inputs = await reopen(source, signal);
   try {
-    if (inputs.stamp(0, inputs.count) !== stamp) {
+    if (!isUnchanged(inputs, stamp)) {
       throw cliError("USAGE", "--join needs the job's inputs, but they have changed since it was posted.", { hint });
     }
     await rememberTable(jobId, path, inputs.rows);

@@ -1,8 +1,7 @@
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { batchOf, formatCon, type JobState, taskCost } from "@conun/sdk";
-import { spreadsheetText } from "@conun/sdk/internal";
-import Papa from "papaparse";
+import { csvLine } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { INDEX } from "./names.ts";
 import { outcome, type ResultWriter } from "./results.ts";
@@ -13,8 +12,6 @@ const HEAD = `\uFEFF${COLUMNS.join(",")}\n`;
 /** Results without fraud proofs or votes say so in one more column. */
 const POOL_HEAD = HEAD.replace("\n", ",guarantee\n");
 const ROWS_AT_ONCE = 1_000;
-
-const textOf = (cell: unknown): unknown => (typeof cell === "string" ? spreadsheetText(cell) : cell);
 
 /** The first line of a folder's index.csv, cut at the length of ours; undefined if it cannot be read. */
 async function headOf(folder: string): Promise<string | undefined> {
@@ -66,14 +63,14 @@ export function* indexText(
     const cost = costOf(task, steps);
     return [name, output, kind === "halted" ? code : outcome(result), steps, cost === undefined ? "" : formatCon(cost)];
   };
-  const cellsOf = (name: string, task: number): readonly unknown[] => {
+  const cellsOf = (name: string, task: number): readonly string[] => {
     const own = results.written(task)?.unverified ? "unverified" : (reused.get(task)?.trust ?? trust);
     const guarantee = trust === undefined ? [] : [own];
-    return [...rowOf(name, task), ...guarantee].map(textOf);
+    return [...rowOf(name, task), ...guarantee].map((cell) => String(cell ?? ""));
   };
   yield trust === undefined ? HEAD : POOL_HEAD;
   for (let from = 0; from < names.length; from += ROWS_AT_ONCE) {
     const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => cellsOf(name, from + i));
-    yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
+    yield rows.map((row) => `${csvLine(row)}\n`).join("");
   }
 }

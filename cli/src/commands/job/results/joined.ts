@@ -3,14 +3,12 @@ import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { spreadsheetText } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
-import Papa from "papaparse";
+import { csvLine, ResultColumns } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { makeFolder, writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
-import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultWriter } from "./results.ts";
 import { replaceTable } from "./table-file.ts";
 import { printedIn } from "./task-files.ts";
@@ -19,8 +17,6 @@ import { hasAllowedName } from "./writable-names.ts";
 /** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
 const CELL_BYTES = 32_000;
 const ROWS_AT_ONCE = 1_000;
-/** A sign in front of a number begins no formula. */
-const SIGNED = /^[-+]\d[\d.,]*([eE][-+]?\d+)?%?$/;
 
 /**
  * Looks, before money is spent, whether a table of results can be written.
@@ -93,20 +89,19 @@ async function* linesOf(
       yield result?.unverified ? { ...row, status: `unverified: ${row.status}` } : row;
     }
   };
-  const spread = new ResultColumns();
+  const spread = new ResultColumns({ isOneRowEach: true });
   for await (const { output } of rows()) if (output !== undefined) spread.see(output);
+  const given = spread.names;
   const names = [...columns];
-  for (let name of [...spread.names, "status"]) {
+  for (let name of [...(given.length === 0 ? ["result"] : given), "status"]) {
     while (names.includes(name)) name = `result ${name}`;
     names.push(name);
   }
-  const quotes = (cell: string): boolean => /[,;\t]/.test(cell);
-  const lineOf = (cells: readonly string[]): string => {
-    const texts = cells.map((cell) => (SIGNED.test(cell) ? cell : spreadsheetText(cell)));
-    return `${Papa.unparse([texts], { delimiter: separator, quotes })}\n`;
-  };
+  const cellsOf = (output = ""): readonly string[] =>
+    given.length === 0 ? [output] : (spread.rowsOf(output)?.[0] ?? given.map(() => ""));
+  const lineOf = (cells: readonly string[]): string => `${csvLine(cells, separator)}\n`;
   yield `\uFEFF${lineOf(names)}`; // spreadsheets know the encoding by this mark
-  for await (const { cells, output, status } of rows()) yield lineOf([...cells, ...spread.cellsOf(output), status]);
+  for await (const { cells, output, status } of rows()) yield lineOf([...cells, ...cellsOf(output), status]);
 }
 
 /** What a task printed, as text; where that is long or no text, or there are files too, the status says where it is. */
@@ -116,7 +111,14 @@ async function outputAt(path: string, name?: string): Promise<{ readonly output?
   if (printed) return { ...(await outputAt(printed)), status: `ok, in ${path}` };
   const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
   const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
-  return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };
+  if (!isText) return { status: `ok, in ${path}` };
+  // A tab at the end precedes an empty cell.
+  return {
+    output: bytes
+      .toString()
+      .replaceAll("\r\n", "\n")
+      .replace(/(?<![ \n])[ \n]+$/, ""),
+  };
 }
 
 async function* inBlocks(lines: AsyncIterable<string>): AsyncGenerator<string> {

@@ -1,6 +1,5 @@
 /** Lists which numbered result belongs to which sample of a table. */
-import { spreadsheetText } from "@conun/sdk/internal";
-import Papa from "papaparse";
+import { csvLine } from "@conun/sdk/tables";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { excerpt } from "../inputs/reading.ts";
 import { MAX_RECORDED_TASKS } from "../record/folder-state.ts";
@@ -41,9 +40,9 @@ export function sampleTable(samples: readonly string[], results: ResultWriter): 
   const rows = samples.map((sample, index) => {
     const result = results.written(index);
     const status = result === undefined ? "no result" : `${result.unverified ? "unverified: " : ""}${outcome(result)}`;
-    return [spreadsheetText(sample), result?.output ?? "", status];
+    return [sample, result?.output ?? "", status];
   });
-  const table = Papa.unparse([["sample", "output", "status"], ...rows], { newline: "\n" });
+  const table = [["sample", "output", "status"], ...rows].map((row) => csvLine(row)).join("\n");
   const first = rows.findIndex(([sample, , status]) => sample !== "" && status === "ok");
   const example = first < 0 ? "" : `${sampleText(samples, first)} is ${rows[first]?.[1]}; `;
   return { table: `\uFEFF${table}\n`, example }; // spreadsheets know the encoding by this mark
