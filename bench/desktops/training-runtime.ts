@@ -81,7 +81,8 @@ export class TrainingRuntime {
     });
     mkdirSync(folder, { recursive: true });
     await checkpoint.find();
-    const resumes = (await checkpoint.restore(roots, stdout)) !== undefined;
+    await checkpoint.restore(roots, stdout);
+    const resumes = stdout.bytes > 0;
     const state = join(folder, "epoch");
     const firstEpoch = resumes ? Number(readFileSync(state, "utf8")) : 0;
     this.#tally.starts++;
@@ -98,11 +99,7 @@ export class TrainingRuntime {
       await this.#compute(ahead, signal);
       const listed = [...(await listFolder(folder))].map((one) => entryOf(roots, "/checkpoint", ...one));
       const entries = (await Promise.all(listed)) as CopyEntry[];
-      await checkpoint.draft(
-        { seconds, entries, stdoutBytes: stdout.bytes, earlierBytes: 0, warnings: [] },
-        roots,
-        stdout,
-      );
+      await checkpoint.draft({ seconds, entries, stdoutBytes: stdout.bytes, warnings: [] }, roots, stdout);
       await checkpoint.keepDraft();
     }
     await checkpoint.remove(false);

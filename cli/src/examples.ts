@@ -17,6 +17,7 @@ export const EXAMPLES = [
   "job retry 0x1a2b3c4d --failed",
   "job explain 0x1a2b3c4d 0 --replay",
   "job logs 0x1a2b3c4d -f",
+  "job checkpoints 0x1a2b3c4d --out models",
   "job fund 0x1a2b3c4d 5",
   "job cancel 0x1a2b3c4d",
   "status",

@@ -188,6 +188,13 @@ export function createProgram(
     .option("-f, --follow", "show new lines until the job ends")
     .action(act(async () => (await import("./commands/job/logs/logs.ts")).logsCommand));
   job
+    .command("checkpoints")
+    .description("download the files that a container job's tasks have left in /checkpoint")
+    .argument("<job>", JOB)
+    .argument("[task]", "task number, from 0, or the name of its sample or input file (default: all)", numberOrName)
+    .option("--out <folder>", "folder for the files (default: checkpoints- and the start of the job's id)")
+    .action(act(async () => (await import("./commands/job/checkpoints.ts")).checkpointsCommand));
+  job
     .command("explain")
     .description("show why a task waits or where it runs, and its history with transactions and cost")
     .argument("<job>", JOB)

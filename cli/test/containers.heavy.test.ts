@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { Conun, loadNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
@@ -78,6 +78,42 @@ describe("container jobs in an honest pool", function () {
     const again = await conun("job", "retry", jobId, "--failed", ...options, "--", "sh", "-c", script);
     expect(again.stderr).to.include(`using the model ${model}@`);
     expect(await read("modelled", "one"), again.stderr).to.include("BertModel");
+  });
+
+  it("returns a private job's large failed output, and its checkpoints with the command that it shows", async () => {
+    const runs = await folderOf("runs", { crashes: "3\n", ends: "0\n" });
+    const script = `read code; head -c $((code * 4194304)) /dev/zero >/out/weights
+      echo best $code >/checkpoint/best.ckpt; echo done; exit $code`;
+    const options = ["--image", image(), "--pool", "lab", "--private", "--out", path("trained"), "--yes"];
+    const { stdout, stderr } = await conun("job", "map", ...options, runs, "--", "sh", "-c", script);
+    expect(stdout, stderr).to.include(`exit code 3; output in ${path("trained", ".failed", "crashes")}`);
+    expect(stdout).to.match(/^checked +passed/m);
+    const [, jobId] =
+      /2 tasks left .* in \/checkpoint.*`conun job checkpoints (0x\w+)`/.exec(stdout) ?? expect.fail(stdout);
+    await conun("job", "get", jobId, "--out", path("trained"));
+    expect(await read("trained", ".failed", "crashes", "weights")).to.have.length(12 * 2 ** 20);
+    expect((await readdir(path("trained"), { recursive: true })).join()).not.to.match(/failed-2|ckpt/);
+
+    const one = await conun("job", "checkpoints", jobId, "ends", "--out", path("saved"));
+    expect(await readdir(path("saved")), one.stderr).to.eql(["ends"]);
+    const all = await conun("job", "checkpoints", jobId, "--out", path("saved"));
+    expect([one.code, all.code], all.stderr).to.eql([0, 0]);
+    expect(await read("saved", "crashes", "best.ckpt")).to.equal("best 3\n");
+    expect(await read("saved", "ends", "best.ckpt")).to.equal("best 0\n");
+
+    const replay = await conun("job", "explain", jobId, "0", "--replay");
+    expect(replay.stdout, replay.stderr).to.match(/^local run +exit code 3, .*\noutput +1\d/m);
+  });
+
+  it("says in the summary and in the error why a task with 100,000 files has failed", async () => {
+    const script = "i=0; while [ $i -lt 100000 ]; do : >/out/$i; i=$((i + 1)); done";
+    const options = ["--image", image(), "--pool", "lab", "--check", "0", "--out", path("many"), "--yes"];
+    const inputs = await folderOf("one", { one: "" });
+    const { stdout, stderr } = await conun("job", "map", ...options, inputs, "--", "sh", "-c", script);
+    expect(stdout, stderr)
+      .to.match(/^task 0 .*more than 65,535 entries/m)
+      .and.not.include("exit code");
+    expect(stderr).to.match(/Task 0 .* ended with .*more than 65,535 entries/);
   });
 
   it("saves a silent failure's files, also with `job get`, and returns links to inputs as files", async () => {

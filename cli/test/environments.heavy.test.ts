@@ -28,6 +28,19 @@ describe("conda environments, R and registries", function () {
     expect(a[1]).not.to.equal(b[1]);
   });
 
+  it("gives an R script new random numbers when it resumes", async () => {
+    await folderOf("resuming", {
+      // The worker starts a task again after this exit code.
+      "a.R": `library(jsonlite)
+if (file.exists("/checkpoint/drawn")) cat(scan("/checkpoint/drawn", "", quiet = TRUE), runif(1)) else {
+  cat(runif(1), file = "/checkpoint/drawn")
+  quit(status = 143)
+}`,
+    });
+    const drawn = (await run(path("resuming", "a.R"), "--native")).stdout.split(" ");
+    expect(new Set(drawn).size, drawn.join()).to.equal(2);
+  });
+
   it("adds an R script's packages to an environment.yml next to it that has no R", async () => {
     await folderOf("beside", {
       "a.R": 'library(jsonlite); cat(Sys.getenv("WORD"), commandArgs(TRUE))',

@@ -8,10 +8,10 @@ import fc from "fast-check";
 import { withArchive } from "../../sdk/src/files/archive.ts";
 import { encodeFileList } from "../../sdk/src/files/file-list.ts";
 import { appendFolder, listOutFolder } from "../../sdk/src/node/containers/out-folder.ts";
-import { storeOutput } from "../../sdk/src/node/containers/task-transfers.ts";
+import { storeFolder } from "../../sdk/src/node/containers/task-transfers.ts";
 import { hashFile, storedContent } from "../../sdk/src/node/files/describe.ts";
 import { checkReads, inputOf } from "../../sdk/src/requester/pipeline/reads.ts";
-import { loadOutput, withStoredOutput } from "../../sdk/src/requester/pools/stored-results.ts";
+import { loadOutput, withStoredFiles } from "../../sdk/src/requester/pools/stored-results.ts";
 import { agreementOf } from "../../sdk/src/requester/verify/compare-stored.ts";
 import { asOnWindows, linuxPaths } from "../../test/lib/file-names.ts";
 import { volume } from "../../test/lib/volume.ts";
@@ -62,10 +62,10 @@ describe("the names of a task's files", function () {
     const listed = await listOutFolder(out);
     const output = await appendFolder(bytes("printed"), listed);
     const storeFiles = (files) => Promise.all(files.map(store));
-    const list = await storeOutput({ bytes: 7, toFile: () => `${out}.stdout` }, listed, { storeFiles });
+    const list = await storeFolder("the output", listed, { storeFiles }, { bytes: 7, toFile: () => `${out}.stdout` });
     return {
       small: () => ({ ...SUCCESS, output }),
-      stored: () => withStoredOutput({ ...SUCCESS, output: list }, WASM_TRAITS, source),
+      stored: () => withStoredFiles({ ...SUCCESS, output: new Uint8Array(0) }, { output: list }, WASM_TRAITS, source),
     };
   }
 
@@ -154,10 +154,10 @@ describe("the names of a task's files", function () {
       ["\udc2e\udc2e/a"],
       ["é", "\udcc3\udca9"],
     ]) {
-      const output = Buffer.from(
-        encodeFileList({ stream: file, files: names.map((name) => [name, file]), folders: [] }),
+      const output = encodeFileList({ stream: file, files: names.map((name) => [name, file]), folders: [] });
+      expect(withStoredFiles(SUCCESS, { output }, WASM_TRAITS, source).trap, JSON.stringify(names)).to.equal(
+        "undelivered",
       );
-      expect(withStoredOutput({ output }, WASM_TRAITS, source).trap, JSON.stringify(names)).to.equal("undelivered");
     }
   });
 });

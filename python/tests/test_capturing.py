@@ -188,6 +188,18 @@ class RandomNumbers(Scripts):
         drawn = in_one_process(calls.parcel())
         self.assertEqual((drawn[0], len(set(drawn))), (random.Random(1).random(), 3))
 
+    def test_a_resumed_task_draws_new_numbers(self):
+        calls = Calls()
+        calls.submit(lambda: [random.random(), numpy.random.random()])
+        parcel = calls.parcel()
+        [first] = in_one_process(parcel)
+        self.assertEqual(in_one_process(parcel), [first])
+        drawn = set(first)
+        for resumed in "0x01", "0x02":
+            with mock.patch.dict("os.environ", CONUN_RESUME_SEED=resumed):
+                drawn.update(*in_one_process(parcel))
+        self.assertEqual(len(drawn), 6)
+
     def test_a_long_seed_is_not_taken_for_none(self):
         for name, seed in ("unseeded", ""), ("literal", hex(2**127)), ("computed", "2**127"):
             source = f"import numpy\n[rng] = numpy.random.default_rng({seed}).spawn(1)\ndraw = lambda: rng.random()"

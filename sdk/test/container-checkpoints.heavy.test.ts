@@ -27,7 +27,7 @@ describe("a container task that resumes from its checkpoint", function () {
 
   const inRuntime = (...path) => join(containers().folder, "main", ...path);
   function copyOf(key) {
-    const isCopy = (name) => name.startsWith(checkpointName(key, "")) && !name.endsWith(".draft");
+    const isCopy = (name) => name.startsWith(checkpointName(key, "")) && !name.includes(".");
     return CopyFile.read(inRuntime("copies", readdirSync(inRuntime("copies")).find(isCopy) ?? "none"));
   }
   const reached = (name) =>
@@ -51,8 +51,7 @@ describe("a container task that resumes from its checkpoint", function () {
 
   it("has what it printed and wrote up to the save, once, and is billed for that time", async () => {
     const code = `${LOAD}
-print("header")
-if not resumes: open("table", "a").write("changed\\n"); os.mkdir("plots")
+if not resumes: print("header"); open("table", "a").write("changed\\n"); os.mkdir("plots")
 while step < 6:
     time.sleep(0.5 if step == 0 else 0)
     step += 1
@@ -74,6 +73,48 @@ while step < 6:
     expect(await copyOf("whole")).to.equal(undefined);
   });
 
+  const afterCopy = (key) => () => until("it has a copy", () => copyOf(key));
+
+  for (const [numbers, flags] of [
+    ["4, 2, 3, 5, 9, 6, 16, 8", "1 0 0 0 1 0 1 0"],
+    ["4, 2, 3, 5, 9, 6, 7, 8", "1 0 0 0 1 0 0 0"],
+  ]) {
+    it(`keeps lines that resemble its earlier ones: ${flags}`, async () => {
+      const code = `${LOAD}
+for number in [${numbers}][step:]:
+    print(int(number ** 0.5 % 1 == 0), flush=True)
+    step += 1
+    save()
+    if step == 4: time.sleep(600)`;
+      const hasFourth = async () => (await copyOf(flags))?.index.stdoutBytes === 8;
+      const { stdout } = await interrupted(flags, code, () => until("its fourth save has a copy", hasFourth));
+      expect(stdout.trim().replaceAll("\n", " ")).to.equal(flags);
+    });
+  }
+
+  it("draws new random numbers, keeps CONUN_SEED, and leaves the next task its usual numbers", async () => {
+    const draw = 'print(os.environ["CONUN_SEED"], *[random.random() for _ in range(3)], sep="\\n", flush=True)';
+    const undisturbed = (await run(draw)).stdout;
+    const code = `${LOAD}${draw}\nif not resumes: save(); time.sleep(600)`;
+    const { stdout } = await interrupted("random", code, afterCopy("random"));
+    const lines = stdout.trim().split("\n");
+    expect(stdout.startsWith(undisturbed), stdout).to.equal(true);
+    expect([lines.length, new Set(lines).size, lines[4]]).to.eql([8, 7, lines[0]]);
+    expect((await run(draw)).stdout).to.equal(undisturbed);
+  });
+
+  it("draws the numbers of an undisturbed run if it has saved its generator", async () => {
+    const code = `import pickle
+if os.path.exists("/checkpoint/state"): random.setstate(pickle.load(open("/checkpoint/state", "rb")))
+else:
+    print(random.random(), flush=True)
+    with open("/checkpoint/state", "wb") as file: pickle.dump(random.getstate(), file)
+    time.sleep(600)
+print(random.random())`;
+    const { stdout } = await interrupted("generator", code, afterCopy("generator"));
+    expect(stdout).to.equal((await run("print(random.random()); print(random.random())")).stdout);
+  });
+
   it("gets its last whole save, and not a half-written one", async () => {
     const code = `if os.path.exists("/checkpoint/state"): sys.exit(print(open("/checkpoint/state").read()))
 with open("/checkpoint/state", "w") as file: file.write("whole")
@@ -86,6 +127,14 @@ time.sleep(3); open("/tmp/torn", "w"); time.sleep(600)`;
       await reached("torn");
     });
     expect(result.stdout, result.log).to.equal("whole\n");
+  });
+
+  it("starts from the beginning if its output never had a copy", async () => {
+    const code = `print(os.listdir("/checkpoint"), flush=True)
+file = open("/checkpoint/db", "w"); open("/tmp/uncopied", "w"); time.sleep(3)`;
+    const { stdout, log } = await interrupted("uncopied", code, () => reached("uncopied"));
+    expect(stdout, log).to.equal("[]\n");
+    expect(log).to.contain("starts from the beginning").and.not.contain("warning");
   });
 
   it("warns that output is missing if its save never had a copy", async () => {

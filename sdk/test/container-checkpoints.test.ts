@@ -12,12 +12,14 @@ import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import fc from "fast-check";
+import { until } from "../../test/lib/until.ts";
 import { CopyFile, entryOf, writeCopy } from "../src/node/containers/checkpoints/copy-file.ts";
 import { listFolder } from "../src/node/containers/checkpoints/listing.ts";
-import { ResumedOutput } from "../src/node/containers/checkpoints/resumed-output.ts";
 import { SaveRhythm } from "../src/node/containers/checkpoints/save-rhythm.ts";
+import { SaveWatch } from "../src/node/containers/checkpoints/save-watch.ts";
+import { TaskCheckpoint } from "../src/node/containers/checkpoints/task-checkpoint.ts";
 import { OutputSpool } from "../src/node/containers/output-spool.ts";
+import { WorkingFolder } from "../src/node/containers/working-folder.ts";
 
 describe("a container's checkpoint", () => {
   let folder: string;
@@ -31,50 +33,6 @@ describe("a container's checkpoint", () => {
     spool.write(Buffer.from(text));
     return spool;
   }
-
-  describe("keeps the output", () => {
-    /** The first run has printed `before` its save and `after` it. The second prints `again`, in chunks of `size`. */
-    function resumed(before, after, again, size = 1000) {
-      const spool = spoolOf(before + after);
-      const output = new ResumedOutput(spool, before.length);
-      for (let at = 0; at < again.length; at += size) output.write(Buffer.from(again.slice(at, at + size)));
-      output.settle();
-      return spool.start.toString();
-    }
-
-    it("of a loop as if it had not been interrupted", () => {
-      const shape = fc.record({
-        header: fc.constantFrom("", "step,loss\n", "model\n=====\n"),
-        opening: fc.constantFrom("", "step # begins\n"),
-        closing: fc.constantFrom("loss #\n", "loss #\n-----\n", "#\n#.5\n"),
-        savedAfter: fc.integer({ min: 2, max: 12 }),
-        hasBegunNext: fc.boolean(),
-        size: fc.integer({ min: 1, max: 40 }),
-      });
-      fc.assert(
-        fc.property(shape, ({ header, opening, closing, savedAfter, hasBegunNext, size }) => {
-          const steps = (from, to) =>
-            Array.from({ length: to - from }, (_, i) => (opening + closing).replaceAll("#", `${from + i}`)).join("");
-          const after = hasBegunNext ? opening.replace("#", `${savedAfter}`) : "";
-          const output = resumed(header + steps(0, savedAfter), after, header + steps(savedAfter, 14), size);
-          expect(output).to.equal(header + steps(0, 14));
-        }),
-        { numRuns: 500 },
-      );
-    });
-
-    it("once if the program prints all of it again", () => {
-      expect(resumed("1\n2\n", "", "1\n2\n3\n")).to.equal("1\n2\n3\n");
-    });
-
-    it("of steps that print the same line", () => {
-      expect(resumed("ok\nok\nok\n", "", "ok\nok\n")).to.equal("ok\n".repeat(5));
-    });
-
-    it("with what only a resumed run prints", () => {
-      expect(resumed("head\n1\n", "", "head\nresuming\n2\n")).to.equal("head\n1\nresuming\n2\n");
-    });
-  });
 
   it("is not taken in a short pause between two files of one save", () => {
     const rhythm = new SaveRhythm(0);
@@ -94,7 +52,37 @@ describe("a container's checkpoint", () => {
     expect([rhythm.hasEnded(8.1), rhythm.hasEnded(8.3)]).to.eql([false, true]);
   });
 
+  it("is copied as it is, with the output, once a file in it has stayed open for ten minutes", async () => {
+    const mounts = { "/checkpoint": join(folder, "checkpoints", "task"), "/out": join(folder, "out"), "/tmp": folder };
+    for (const path of [mounts["/checkpoint"], mounts["/out"], join(folder, "copies")])
+      mkdirSync(path, { recursive: true });
+    await using database = await open(join(mounts["/checkpoint"], "db"), "w");
+    await database.write("rows");
+    const stdout = spoolOf("printed");
+    let seconds = 0;
+    const watch = new SaveWatch(
+      {
+        mounts,
+        out: new WorkingFolder(folder, undefined, folder),
+        streams: { stdout, settleOutput: () => stdout.bytes },
+        seconds: () => seconds,
+        pids: () => [`${process.pid}`],
+        frozen: (work) => work(),
+      },
+      new TaskCheckpoint({ folder: mounts["/checkpoint"], key: "", diskBytes: 100, name: () => "" }),
+    );
+    const { index } = await until("it has a copy", () => {
+      seconds += 50;
+      watch.poll();
+      return CopyFile.read(join(folder, "copies", "task"));
+    });
+    await watch.close();
+    expect(index.seconds).to.be.at.least(600);
+    expect([index.stdoutBytes, index.entries.map(({ name, size }) => [name, size])]).to.eql([7, [["db", 4]]]);
+  });
+
   describe("as one file", () => {
+    // Only the copies of earlier releases have `earlierBytes`.
     const INDEX = { version: 1, key: "", seconds: 1, progress: 1, warnings: [], stdoutBytes: 4, earlierBytes: 0 };
     function rootsIn(name) {
       const roots = { "/checkpoint": join(folder, name, "checkpoint"), "/out": join(folder, name, "out") };

@@ -109,7 +109,7 @@ describe("the files that an image has for the working folder", function () {
         ];
         const links = targets.map((target, at) => `ln -s ${target} link${at}`).join(";");
         const result = await run(`rm -r a d; ln -s loop loop; ln -s ${bench.folder} host; ${links}`);
-        expect(result).to.deep.include({ ending: 1, files: {} });
+        expect(result).to.deep.include({ ending: "unreturnable", files: {} });
       });
 
       it("behave as files at home, and whatever differs from them comes back", async () => {

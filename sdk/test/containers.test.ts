@@ -18,7 +18,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ContainerRuntime, checkContainers, findPodman } from "@conun/sdk/node";
 import { type Executable, encodeContainerProgram } from "@conun/sdk/runtimes";
-import { taskSeed } from "@conun/vm";
+import { ContainerTrap, TrapReason, taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
@@ -27,6 +27,8 @@ import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.t
 import { findProgram } from "../src/node/containers/host.ts";
 import { hashFile } from "../src/node/files/describe.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
+import { withDetails } from "../src/requester/pools/details.ts";
+import { loadOutput } from "../src/requester/pools/stored-results.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
 
 describe("the container runtime", function () {
@@ -127,11 +129,55 @@ describe("the container runtime", function () {
       const zeros = (mib) => `head -c ${mib * MIB} /dev/zero`;
       expect((await run("cat /dev/zero", open, withFiles)).ending).to.equal("diskLimit");
       expect((await run(`${zeros(13)}; ${zeros(13)} > /tmp/a`, open, withFiles)).ending).to.equal("diskLimit");
-      const failed = await run(`${zeros(11)}; exit 3`, open, withFiles);
-      expect(failed.ending).to.equal(3);
-      expect(failed.log).to.include("too large for a failed task");
+      expect((await run(`${zeros(11)}; exit 3`, open, withFiles)).ending).to.equal(3);
       const chosen = { storeFiles, limits: { outputBytes: 10 * MIB } };
       expect((await run(zeros(11), chosen, withFiles)).ending).to.equal("outputLimit");
+    });
+
+    /** The result as a requester gets it. */
+    async function delivered(script, limits = {}) {
+      const result = await withFiles.run(shellTask(script, { storeFiles, limits: { ...open.limits, ...limits } }));
+      return withDetails(result, withFiles.traits, { storage: bench.storage });
+    }
+    const sizesOf = (folder) => Object.fromEntries([...folder.files].map(([name, { size }]) => [name, size]));
+    const SAVE = `echo begun; head -c ${12 * MIB} /dev/zero > /out/weights; echo 100 > /out/log; echo best > /checkpoint/best`;
+
+    for (const [how, ending, expected, limits] of [
+      ["an error", "echo typo >&2; exit 3", { kind: "halted", code: 3 }],
+      ["its time limit", "sleep 600", { kind: "trapped", code: ContainerTrap.timeLimit }, { steps: 2_000_000n }],
+      ["its memory limit", "dd if=/dev/zero of=/dev/null bs=200M count=1", { code: TrapReason.memoryLimit }],
+      ["its disk limit", `head -c ${25 * MIB} /dev/zero > /out/huge`, { code: ContainerTrap.diskLimit }],
+    ]) {
+      it(`returns the large files and the checkpoint of a task that ends with ${how}`, async () => {
+        const result = await delivered(`${SAVE}; ${ending}`, limits);
+        expect(result, text(result.log)).to.include(expected);
+        expect(sizesOf(result.stored)).to.deep.equal({ log: 4, weights: 12 * MIB });
+        expect(sizesOf(result.checkpoint)).to.deep.equal({ best: 5 });
+        const loaded = readResult(await loadOutput(result));
+        expect([loaded.stdout, loaded.files.log]).to.deep.equal(["begun\n", "100\n"]);
+        expect(result.reason?.includes('"/out/huge" did not fit within --disk') ?? false).to.equal(
+          how.includes("disk"),
+        );
+      });
+    }
+
+    it("returns the final state of /checkpoint beside an unchanged output, and stores nothing if that is empty", async () => {
+      const script = "cd /checkpoint; echo first > best; sleep 0.2; echo weights > best; ln -s best last; echo done";
+      const result = await delivered(script);
+      expect([result.kind, result.code, result.text(), result.stored]).to.eql(["halted", 0, "done\n", undefined]);
+      expect(sizesOf(result.checkpoint)).to.deep.equal({ best: 8, last: 8 });
+      const large = await delivered(SAVE);
+      expect([large.code, sizesOf(large.stored).weights, sizesOf(large.checkpoint)]).to.eql([0, 12 * MIB, { best: 5 }]);
+      const empty = await withFiles.run(
+        shellTask("mkdir /checkpoint/a; echo done", { ...open, storeFiles: expect.fail }),
+      );
+      expect([empty.kind, empty.code, text(empty.output)]).to.eql(["halted", 0, "done\n"]);
+    });
+
+    it("says why it fails a task whose script has succeeded, and returns the other files", async () => {
+      const result = await delivered("echo kept > /out/a; ln -s /tmp /out/folder");
+      expect(result.reason).to.match(/^"\/out\/folder" cannot be returned: .*Make a copy/);
+      expect(readResult(result)).to.deep.include({ ending: "unreturnable", files: { a: "kept\n" } });
     });
 
     it("starts no task whose file would leave /in, and gives no result if a file is missing", async () => {
@@ -244,7 +290,7 @@ describe("the container runtime", function () {
       const result = await run(
         `ln -s ${secret} /out/file; ln -s ${bench.folder} /out/folder; mkfifo /out/pipe; echo 1 >/out/real`,
       );
-      expect(result).to.deep.include({ ending: 1, files: { real: "1\n" }, folders: [] });
+      expect(result).to.deep.include({ ending: "unreturnable", files: { real: "1\n" }, folders: [] });
       expect(result.log).to.match(/"\/out\/\w+" cannot be returned/);
     });
 
@@ -352,7 +398,7 @@ describe("the container runtime", function () {
       it(`a task that survives a signal to all processes runs again${isReused ? ", in a container that stays" : ""}`, async () => {
         const time = longTime();
         const reply = isReused ? "head -c 1 /dev/zero >/run/conun/replies; : >/tmp/ended; sleep 600" : ": >/tmp/ended";
-        const script = `echo 1; cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep ${time}; }; ${reply}`;
+        const script = `[ ! -e /checkpoint/row ] || echo 1; cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep ${time}; }; ${reply}`;
         const config = { Entrypoint: ["sh", "-c"], Env: ["CONUN_REUSE=imports"] };
         using program = await bench.load(runtime, isReused ? { config, command: [] } : {});
         const running = run(`: >/tmp/${time}; ${script}`, { key: "all" }, program);
@@ -572,7 +618,7 @@ describe("the container runtime", function () {
     it("ends a GPU task for a pause, and runs it again from its checkpoint", async () => {
       using both = await bench.load(runtime, { gpus: 2 });
       const time = longTime();
-      const script = `echo /dev/gpu*; cat /checkpoint/state && exit; echo saved >/checkpoint/state; exec sleep ${time}`;
+      const script = `[ -e /checkpoint/state ] && echo /dev/gpu* && cat /checkpoint/state && exit; echo saved >/checkpoint/state; exec sleep ${time}`;
       const running = run(script, { key: "gpu" }, both);
       await sleeper(time);
       await runtime.pause();

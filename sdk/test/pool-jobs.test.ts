@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
+import { encodeAttachments } from "../src/files/attachments.ts";
 import { encodeFileList } from "../src/files/file-list.ts";
 import { STORED_OUTPUT_CODE } from "../src/files/stored-output.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
@@ -322,6 +323,25 @@ describe("jobs in a pool", function () {
     }
     expect((await job.resultsOf(0n)).map(isRight)).to.deep.equal([true]);
     expect(scene.lab.jobs).to.have.length(posted);
+  });
+
+  it("blames nobody for a task that resumed and differs from its check, and does not pass it", async () => {
+    const resuming = (print) => ({
+      run(stdin) {
+        const { output, ...result } = printed(print(stdin));
+        const attached = Buffer.concat([output, encodeAttachments({ resumed: true })]);
+        return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, output: attached };
+      },
+    });
+    const job = await post([resuming((stdin) => `header\nheader\n${stdin}`), honest, rounding], 3);
+    const { results, verdict } = await run(job);
+    expect(verdict).to.deep.include({ outcome: "disputed", liars: [], suspects: [] });
+    expect(verdict.message).to.contain("resumed from a checkpoint").and.not.contain("pool remove");
+    const resumed = results.find((one) => one.resumed);
+    expect([resumed.code, resumed.doubt]).to.eql([0, "unverified"]);
+    expect(resumed.text()).to.match(/^header\nheader\n\d/);
+    expect(await purposes(job)).not.to.include("tiebreak");
+    expect((await run(job, { check: { share: 0 } })).verdict.outcome).not.to.equal("disputed");
   });
 
   it("gives the results of a job whose differing large outputs were freed, and neither blames nor pays anybody", async () => {

@@ -10,7 +10,7 @@ import { expect } from "chai";
 import { decodeFileList, encodeFileList, filesArgument } from "../src/files/file-list.ts";
 import { InputCache } from "../src/node/containers/input-cache.ts";
 import { TaskFiles } from "../src/node/files/task-files.ts";
-import { loadingComparer, loadOutput, withStoredOutput } from "../src/requester/pools/stored-results.ts";
+import { loadingComparer, loadOutput, withStoredFiles } from "../src/requester/pools/stored-results.ts";
 import { compareResults } from "../src/requester/verify/compare-stored.ts";
 import { isMismatch } from "../src/requester/verify/finding.ts";
 import { contentCid } from "../src/storage/blocks/write-file.ts";
@@ -22,8 +22,10 @@ describe("the files of container tasks", function () {
   const store = (content) => storage.put(Buffer.from(content));
   const absent = async (text) => ({ cid: await contentCid(Buffer.from(text)), size: text.length });
   const resultOf = (stream, files = {}, folders = []) => {
-    const output = Buffer.from(encodeFileList({ stream, files: Object.entries(files), folders }));
-    return withStoredOutput({ output }, WASM_TRAITS, { storage });
+    const output = encodeFileList({ stream, files: Object.entries(files), folders });
+    return withStoredFiles({ kind: "halted", code: 0, output: new Uint8Array(0) }, { output }, WASM_TRAITS, {
+      storage,
+    });
   };
   let folder: string;
 

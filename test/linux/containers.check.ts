@@ -21,7 +21,7 @@ describe("rootless containers on stock Debian", function () {
   after(() => machine?.stop());
 
   it("run at the lowest priority, and a logout leaves a checkpoint and no result", async () => {
-    const task = `trap 'rm /checkpoint/row; exit 0' TERM; echo 1
+    const task = `trap 'rm /checkpoint/row; exit 0' TERM; [ ! -e /checkpoint/row ] || echo 1
       cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep 3000; }
       dd if=/dev/zero of=/dev/null bs=40M count=1 status=none; sleep 2`;
     const service = "systemd-run --user -p KillMode=mixed -p TimeoutStopSec=900 -p StandardOutput=file:$HOME/printed";
@@ -112,8 +112,8 @@ describe("rootless containers on stock Debian", function () {
 
   it("are reused for Python, and a task that handles a signal runs again", async () => {
     const handling = `signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-print(1)
 if not os.listdir("/checkpoint"): open("/checkpoint/row", "w").close(); time.sleep(3000)
+print(1)
 print(2)`;
     const tasks = [
       'x = b"x" * 100 * 2**20; open("file", "w").write("content"); time.sleep(2)',

@@ -7,7 +7,7 @@ import { testImage } from "../lib/podman.ts";
 import { type Machine, startMachine } from "./lib/machine.ts";
 import { unpackArchive, writePackage } from "./lib/release.ts";
 
-const TASK = "echo 1; cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep 3000; }";
+const TASK = "[ ! -e /checkpoint/row ] || echo 1; cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep 3000; }";
 /** The tests' own commands load the machine, and cannot wait minutes for it to count as idle. */
 const DESKTOP = `cd /etc/systemd; touch system/display-manager.service
 for manager in system user; do

@@ -13,7 +13,8 @@ const EPOCHS = 3000;
 const TRAINING = `import json, os, sys, time
 
 epoch, weight = json.load(open("/checkpoint/state")) if os.path.exists("/checkpoint/state") else (0, int(input()))
-print("secret training")
+if epoch == 0:
+    print("secret training")
 print("starting at", epoch, file=sys.stderr)
 while epoch < ${EPOCHS}:
     if not os.path.exists("/tmp/last"):
@@ -54,6 +55,8 @@ describeWithEngines("a training in a trusted lab", function () {
     await map("second");
     await laptop.run(`conun job retry ${jobId} --failed --yes --early --out retried`);
     expect(read("retried", "0.out")).to.equal("before\nsaved\n");
+    await laptop.run(`conun job checkpoints ${jobId} --out left`);
+    expect(read("left", "0.out", "step")).to.equal("saved\n");
     await until("the copies are freed", () => storedCopies(lab).length === 0);
   });
 
@@ -74,6 +77,8 @@ describeWithEngines("a training in a trusted lab", function () {
     }
     expect(read("run", "0.out", "stdout")).to.equal(`secret training\n${lines.join("")}`);
     expect(read("run", "0.out", "metrics.csv")).to.equal(lines.join(""));
+    await laptop.run(`conun job checkpoints ${jobId} --out saved`);
+    expect(JSON.parse(read("saved", "0.out", "state")).join(" ")).to.equal(lines.at(-1).trim());
     const { out, log } = await laptop.run(`conun job logs ${jobId} 0`);
     const starts = [...out.matchAll(/starting at (\d+)/g)].map(([, epoch]) => Number(epoch));
     expect(starts, out).to.have.length(4);

@@ -49,6 +49,8 @@ export const ContainerTrap = {
   processLimit: 65,
   /** A container's files in `/tmp`, `/out` and `/checkpoint` exceeded its disk limit. */
   diskLimit: 66,
+  /** A container succeeded, but left files that cannot be returned. */
+  unreturnable: 67,
 } as const;
 
 const NAMES = new Map<number, string>(

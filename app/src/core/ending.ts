@@ -10,6 +10,7 @@ const TRAPS = [
   "timeLimit",
   "processLimit",
   "diskLimit",
+  "unreturnable",
   "undelivered",
   "fault",
 ] as const;

@@ -52,6 +52,7 @@ const TRAPS: Readonly<Record<string, string>> = {
   memoryLimit: "out of memory",
   outOfSteps: "out of time",
   outputLimit: "too much output",
+  unreturnable: "its files cannot be returned",
   undelivered: "output not delivered",
 };
 

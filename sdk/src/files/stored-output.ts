@@ -9,7 +9,7 @@ import type { FileSource, StoredFile } from "./stored-file.ts";
  */
 export const OPEN_OUTPUT_LIMIT: number = 10 * 2 ** 20 + 1519;
 
-/** The trap number of a success whose output is a list of files. Readers that do not know it see a failure, not wrong data. */
+/** The trap number of a success whose output is a list of files, or has attachments. Readers that do not know it see a failure, not wrong data. */
 export const STORED_OUTPUT_CODE = 253;
 
 /** The name of that trap if the files cannot be had. */
@@ -21,12 +21,11 @@ export const MAX_LOADED_BYTES: number = 256 * 2 ** 20;
 export const hasStoredOutput = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
   kind === "trapped" && code === STORED_OUTPUT_CODE;
 
-/** A container task's output of more than 10 MiB. */
-export interface StoredOutput {
+/** Files that a container task has left in one of its folders. */
+export interface StoredFolder {
   /** Bytes of all of it. */
   readonly size: number;
-  readonly stdout: StoredFile;
-  /** By their path in /out. A byte that is not UTF-8 is the lone surrogate U+DC80 to U+DCFF there, as in Python. */
+  /** By their path in the folder. A byte that is not UTF-8 is the lone surrogate U+DC80 to U+DCFF there, as in Python. */
   readonly files: ReadonlyMap<string, StoredFile>;
   /** The empty ones. */
   readonly folders: readonly string[];
@@ -35,6 +34,11 @@ export interface StoredOutput {
   readonly source: FileSource;
   /** Streams one of its files, which is complete only if the stream ends without an error. Throws StorageError. */
   read(file: StoredFile, signal?: AbortSignal): AsyncIterable<Uint8Array>;
+}
+
+/** A container task's output of more than 10 MiB: the files of /out, and what it printed. */
+export interface StoredOutput extends StoredFolder {
+  readonly stdout: StoredFile;
 }
 
 /** Whether a failed read shows that a file is not what its list says, as opposed to an outage. */

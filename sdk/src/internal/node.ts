@@ -15,6 +15,7 @@ export {
   hasStoredOutput,
   isLost,
   OPEN_OUTPUT_LIMIT,
+  type StoredFolder,
   type StoredOutput,
   streamingComparers,
   UNDELIVERED,
@@ -39,6 +40,7 @@ export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export type { FileTask } from "../requester/plan/inputs.ts";
 export { describeTimeLimit } from "../requester/plan/time-limit.ts";
+export { checkpointNotice, LeftCheckpoints } from "../requester/pools/left-checkpoints.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
 export { cudaObstacle, type Nvidia } from "../runtimes/cuda.ts";
 export { describeOtherMaker, makerOfGpu, makerOfOffered, suits } from "../runtimes/gpu-makers.ts";

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { Client } from "../client/client.ts";
+import { mapAtOnce } from "../concurrent.ts";
 import { failure } from "../errors/failure.ts";
 import { isContainerProgram } from "../runtimes/container-program.ts";
 import type { Executable, Execution, LoadOptions, Runtime } from "../runtimes/runtime.ts";
@@ -24,10 +25,15 @@ export class LocalContainers implements Runtime {
     this.#runtime ??= open();
     const executable = await (await this.#runtime).load(program, options);
     const { job } = options;
-    if (job === undefined) return executable;
-    const place = { ...job, storage: options.storage };
-    const storeFiles: Execution["storeFiles"] = async (paths, upload) =>
-      (await import("./files/upload.ts")).uploadOutputs(this.#client, place, paths, upload);
+    const storeFiles: Execution["storeFiles"] = async (paths, upload) => {
+      // A replay has no place in storage, and only reports its files.
+      if (job === undefined) {
+        const { hashFile } = await import("./files/describe.ts");
+        return mapAtOnce(1, paths, (path) => hashFile(path, upload));
+      }
+      const place = { ...job, storage: options.storage };
+      return (await import("./files/upload.ts")).uploadOutputs(this.#client, place, paths, upload);
+    };
     return { ...executable, run: (task) => executable.run({ ...task, storeFiles }) };
   }
 

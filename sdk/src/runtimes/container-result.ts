@@ -1,5 +1,7 @@
 // How a container task reports a failure: docs/design/containers.md, "Results".
 import { ContainerTrap, type TaskResult, TrapReason } from "@conun/vm";
+import { plainLine } from "../logs/lines.ts";
+import { missingNetwork } from "./missing-network.ts";
 
 /** The limits that can end a container task: the trap reason of each, and the flag that raises it. */
 export const CONTAINER_LIMITS = {
@@ -18,6 +20,10 @@ const MARK = new TextEncoder().encode("CONUNLOG");
 /** A trailer is the log, its length as a little-endian u32, and the mark. */
 export const LOG_TRAILER_BYTES: number = 4 + MARK.length;
 
+/** If a failed task's log ends with a line that begins like this, summaries and errors give the rest of it as the reason. */
+export const ERROR_PREFIX = "conun: error: ";
+const MAX_ERROR_LENGTH = 1000;
+
 /** The limit that ended a task, if one did. */
 export function limitOf({ kind, code }: Ending): ContainerLimit | undefined {
   const limits = Object.keys(CONTAINER_LIMITS) as ContainerLimit[];
@@ -30,6 +36,13 @@ export function exceededLimit(ending: Ending, value?: string): string | undefine
   if (name === undefined) return undefined;
   const { flag } = CONTAINER_LIMITS[name];
   return `The task exceeded its ${name} limit${value === undefined ? "" : ` of ${value}`}. Raise it with ${flag}.`;
+}
+
+/** Why a task has failed, as far as its ending and its log say more than an exit code. */
+export function failureReason(ending: Ending, log: Uint8Array): string | undefined {
+  const last = new TextDecoder().decode(log).trimEnd().split("\n").at(-1) ?? "";
+  const error = last.startsWith(ERROR_PREFIX) && plainLine(last.slice(ERROR_PREFIX.length, MAX_ERROR_LENGTH));
+  return [exceededLimit(ending) ?? missingNetwork(log), error].filter(Boolean).join(" ") || undefined;
 }
 
 /** Appends as much of the end of a failed task's log as fits in `maxBytes`. The output is never shortened. */

@@ -46,7 +46,7 @@ export interface Execution {
   readonly checkpoints?: CheckpointStore | undefined;
   /** Gets a container's standard error as it is written, and how many bytes before these were skipped. It must not throw. */
   readonly onLog?: ((bytes: Uint8Array, skipped?: number) => void) | undefined;
-  /** Uploads the files of an output that is too large for a result. Without it, such a task exceeds its output limit. */
+  /** Uploads the files of /checkpoint, and of an output that is too large for a result. Without it, such an output exceeds its limit. */
   readonly storeFiles?:
     | ((
         paths: readonly string[],

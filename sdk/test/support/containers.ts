@@ -2,11 +2,12 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ContainerRuntime, hostPlatform } from "@conun/sdk/node";
-import { encodeContainerProgram, splitLog } from "@conun/sdk/runtimes";
+import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { HeliaStorage } from "@conun/storage-node";
 import { inputRegion, trapName } from "@conun/vm";
 import { taskFiles } from "@conun/vm/pack";
 import { TEST_PROGRAMS } from "../../../test/lib/podman.ts";
+import { partsOf } from "../../src/files/attachments.ts";
 import { hostImage } from "../../src/node/containers/host-image.ts";
 import { imageConfig } from "../../src/node/containers/layout.ts";
 import { MEDIA_TYPES, memoryBlob } from "../../src/node/images/image.ts";
@@ -26,9 +27,9 @@ export function shellTask(script, { stdin = "", name = "name", args = [script], 
 
 /** A result as the requester reads it. */
 export function readResult(result) {
-  const { output, log } = splitLog(result);
+  const { kind, code, output, log } = partsOf(result);
   const { stdout, files, folders } = taskFiles(output);
-  const ending = result.kind === "trapped" ? trapName(result.code) : result.code;
+  const ending = kind === "trapped" ? trapName(code) : code;
   const named = Object.fromEntries([...files].map(([name, content]) => [name, text(content)]));
   return { ending, stdout: text(stdout), log: text(log), files: named, folders };
 }

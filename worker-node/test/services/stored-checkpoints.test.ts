@@ -84,7 +84,7 @@ describe("checkpoints in a job's mailbox", function () {
         writeFileSync(state, content, "latin1");
         const [entry] = await listFolder(roots["/checkpoint"]);
         const entries = [await entryOf(roots, "/checkpoint", ...entry)];
-        await checkpoint.draft({ seconds, entries, stdoutBytes: 0, earlierBytes: 0, warnings: [] }, roots, stdout);
+        await checkpoint.draft({ seconds, entries, stdoutBytes: 0, warnings: [] }, roots, stdout);
         await checkpoint.keepDraft();
         await store.flush();
       },

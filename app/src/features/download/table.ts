@@ -13,7 +13,8 @@ import { type Download, walk } from "./walk.ts";
 export async function write(download: Download): Promise<void> {
   const { job, take, suspect, signal } = download;
   const { input, result, remark, missing, elsewhere } = t;
-  const ending = (output: Output): string | undefined => (output.isStored ? t.stored(job.id) : endingOf(output));
+  const ending = (output: Output): string | undefined =>
+    endingOf(output) ?? (output.isStored ? t.stored(job.id) : undefined);
   const words = { input, result, remark, missing, elsewhere, ending };
   const table = new ResultTable((await recallPosted(job.id)) ?? {}, words);
   let next = 0;

@@ -201,7 +201,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   const { spent, refunded } = settled ?? {};
   const words = wordsFor(context);
   if (isJson) {
-    const { text: _text, stored: _stored, ...shown } = result;
+    const { text: _text, stored: _stored, checkpoint: _checkpoint, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
     const logged = summary.logged && (await loggedIn(job.id, summary));
     const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked, assurance, audits };

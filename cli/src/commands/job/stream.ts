@@ -1,6 +1,7 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
+import { checkpointNotice } from "@conun/sdk/internal/node";
 import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
@@ -20,6 +21,7 @@ import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
+import { warnOnce } from "./plan/warnings.ts";
 import { namesOf } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
@@ -143,12 +145,15 @@ export async function tellResults(
   onResult: (result: TaskResult, jobId: JobId) => void,
 ): Promise<void> {
   const told = new Set<number>();
+  const warn = warnOnce(context);
   let isDisputed = false;
   const onDisputed = (): void => {
     isDisputed = true;
   };
   const write = async (result: TaskResult): Promise<void> => {
     told.add(result.index);
+    // The reader may end at its last result, and shows only warnings.
+    if (result.checkpoint !== undefined) warn(checkpointNotice(job.id));
     // The reader would use it before it sees the error.
     if (isDisputed && result.doubt === "unverified") return;
     onResult(result, job.id);

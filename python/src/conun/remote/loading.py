@@ -60,6 +60,9 @@ def load_call(script: str) -> tuple[Any, tuple[Any, ...]]:
     global _preloaded
     stdin = sys.stdin.buffer
     seed = stdin.read(SEED_BYTES)
+    # A run that resumes from /checkpoint must not draw the numbers of the earlier runs again.
+    if seed != NO_SEED and (resumed := os.environ.get("CONUN_RESUME_SEED")):
+        seed = random.Random(resumed).randbytes(SEED_BYTES)
     _preloaded = _preloaded or load_file(script)
     return load_arguments(_preloaded or load_common(stdin), seed, stdin)
 

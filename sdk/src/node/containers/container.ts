@@ -1,10 +1,12 @@
+import { randomBytes } from "node:crypto";
 import type { FSWatcher } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
-import { HostFailure } from "@conun/vm";
+import { HostFailure, toHex } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { touch } from "../last-use.ts";
 import type { Cgroup } from "./cgroup.ts";
+import { RESUME_VARIABLE } from "./checkpoints/resume-variable.ts";
 import { SaveWatch } from "./checkpoints/save-watch.ts";
 import type { TaskCheckpoint } from "./checkpoints/task-checkpoint.ts";
 import { DiskWatch } from "./disk-watch.ts";
@@ -45,6 +47,10 @@ export interface Finished {
   readonly peakMemoryBytes?: number | undefined;
   /** The folder with its files, to which no process can write. Undefined if it has none. */
   readonly out: WorkingFolder | undefined;
+  /** The host's folder that was its /checkpoint. It may be read only if there is an `out`. */
+  readonly checkpoint?: string;
+  /** Whether it began with what an earlier run had saved. */
+  readonly isResumed?: boolean;
 }
 
 const NOT_STARTED: Finished = {
@@ -84,6 +90,8 @@ export class Container {
   #isHeld = false;
   #isFrozen = false;
   #isCopying = false;
+  /** Such a container runs no further task, which would inherit its variables. */
+  #isResumed = false;
   #saves: SaveWatch | undefined;
   #clock = new Stopwatch();
   /** With which the clock of a resumed task has begun. */
@@ -120,6 +128,8 @@ export class Container {
   /** Runs the first task. @throws HostFailure; what was given to {@link stop}. */
   async run(checkpoint?: TaskCheckpoint): Promise<Finished> {
     try {
+      await checkpoint?.dropIfOutputIsLost();
+      this.#isResumed = checkpoint?.hasState === true;
       for (const folder of Object.values(this.mounts)) createMountFolder(folder);
       await this.#out.fill();
       await this.#setInputs(this.#spec.inputs);
@@ -141,6 +151,7 @@ export class Container {
 
   /** Whether it waits for a task, and can enforce these limits. */
   canRun(limits: ContainerLimits): boolean {
+    if (this.#isResumed) return false;
     if (!this.#isIdle || this.#process.isEnding || this.#channel?.isBlocked || !this.#launch?.hasImage) return false;
     const first = this.#spec.limits;
     const secondsLeft = first.seconds + REUSE_SECONDS - (Date.now() - this.#createdAt) / 1000;
@@ -216,8 +227,7 @@ export class Container {
   }
 
   async #resume(checkpoint: TaskCheckpoint, streams: Streams): Promise<void> {
-    const earlierBytes = await checkpoint.restore(this.mounts, streams.stdout);
-    if (earlierBytes !== undefined) streams.resumeOutput(earlierBytes);
+    await checkpoint.restore(this.mounts, streams.stdout);
     this.#clock = new Stopwatch(checkpoint.earlierSeconds);
     this.#earlierSeconds = checkpoint.earlierSeconds;
     this.#saves = this.#watchSaves(checkpoint, streams);
@@ -268,6 +278,8 @@ export class Container {
     const status = await this.#process.untilExit(launch, await this.#start(launch, streams));
     const ending = this.#process.stopReason ?? (await this.#explain(launch, status, streams));
     if (ending instanceof Error) throw ending;
+    // Its files are about to be read, so no process of it may be left.
+    if (ending.kind === "exceeded") await launch.remove();
     // After a signal to its sentinel alone, the container runs on with its streams open until it is removed.
     const stdout = ending.kind === "exited" ? await streams.finish() : streams.drain();
     return this.#finished(ending, stdout, streams.log, this.#out);
@@ -296,9 +308,12 @@ export class Container {
     log: Uint8Array,
     out: WorkingFolder | undefined,
   ): Promise<Finished> {
-    if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
+    if (ending.kind !== "interrupted" && out !== undefined)
+      await Promise.all(Object.values(this.mounts).map(restoreAccess));
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
-    return { ending: confirmed, stdout, log, seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes, out };
+    const used = { seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes };
+    const saved = { checkpoint: this.mounts["/checkpoint"], isResumed: this.#isResumed };
+    return { ending: confirmed, stdout, log, out, ...used, ...saved };
   }
 
   #close(): void {
@@ -319,7 +334,9 @@ export class Container {
     ];
     if (this.#channel) volumes.push({ source: this.#channel.folder, target: CHANNEL_FOLDER, access: "ro" });
     if (this.#spec.inputs) volumes.push({ source: join(folder, "in"), target: INPUT_FOLDER, access: "ro" });
-    return { ...this.#spec, environment: [...this.#spec.environment, ...this.#out.variables], folder, volumes };
+    const environment = [...this.#spec.environment, ...this.#out.variables];
+    if (this.#isResumed) environment.push(`${RESUME_VARIABLE}=${toHex(randomBytes(32))}`);
+    return { ...this.#spec, environment, folder, volumes };
   }
 
   async #start(launch: Launch, streams: Streams): Promise<Sentinel> {

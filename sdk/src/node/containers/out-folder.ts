@@ -1,15 +1,15 @@
-// Reads a task's /out, in which no process can write any more.
+// Reads a task's /out or /checkpoint, in which no process can write any more.
 import { constants, type Stats } from "node:fs";
 import { lstat, opendir, readFile, readlink } from "node:fs/promises";
 import { basename } from "node:path";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import { MAX_FILES, MAX_PATH_BYTES } from "../../files/file-list.ts";
 import { isEmpty } from "./folders.ts";
-import type { TaskLinks } from "./task-links.ts";
+import type { LinkedFile } from "./task-links.ts";
 
 const SLASH = Buffer.from("/");
 
-interface OutEntry {
+export interface OutEntry {
   /** Bytes, which need not be UTF-8. A folder's ends with a slash. */
   readonly name: Buffer;
   /** On the host; undefined for a folder. */
@@ -30,12 +30,13 @@ export interface OutFolder {
 
 /**
  * @param isSent Whether an entry, named in Latin-1, was there before the task. Such a folder is listed only for what it holds.
+ * @param targetOf The file to which a link leads.
  * @returns Undefined if it has too many entries.
  */
 export async function listOutFolder(
   folder: string,
   isSent?: (name: string, stats: Stats) => Promise<boolean>,
-  links?: TaskLinks,
+  targetOf?: (name: string) => Promise<LinkedFile | undefined>,
 ): Promise<OutFolder | undefined> {
   if (isEmpty(folder)) return { entries: [] };
   const root = Buffer.from(`${folder}/`);
@@ -54,7 +55,7 @@ export async function listOutFolder(
       if (stats !== undefined && (await isSent?.(name.toString("latin1"), stats))) continue;
       if (++seen > MAX_FILES) return undefined;
       const target = stats?.isSymbolicLink() ? await readlink(path) : "";
-      const linked = target === "" ? undefined : await links?.fileAt(name.toString("latin1"));
+      const linked = target === "" ? undefined : await targetOf?.(name.toString("latin1"));
       if (stats?.isDirectory()) entries.push({ name: withSlash, path: undefined, size: 0 });
       else if (stats?.isFile()) entries.push({ name, path, size: stats.size });
       else if (linked !== undefined) entries.push({ name, ...linked, isLink: true });

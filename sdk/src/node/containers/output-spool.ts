@@ -59,6 +59,14 @@ export class OutputSpool {
     return this.#path;
   }
 
+  /** Discards what follows {@link start}, once it is closed. */
+  keepStart(): void {
+    this.remove();
+    this.#descriptor = undefined;
+    this.bytes = this.start.length;
+    this.fileBytes = 0;
+  }
+
   /** Later writes are dropped. */
   close(): void {
     if (!this.#isClosed && this.#descriptor !== undefined) closeSync(this.#descriptor);

@@ -1,7 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync, type Stats, unlinkSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
-import { ResumedOutput } from "./checkpoints/resumed-output.ts";
 import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
 import type { OutputLimits } from "./output-spool.ts";
@@ -32,7 +31,6 @@ export class Streams {
   readonly #closed: Promise<unknown>[] = [];
   readonly #drains: (() => void)[] = [];
   readonly #spoolPath: string;
-  #resumed: ResumedOutput | undefined;
   #error: Error | undefined;
 
   private constructor(folder: string, limits: OutputLimits, { output, errors }: Record<"output" | "errors", Pipe>) {
@@ -42,7 +40,7 @@ export class Streams {
     const stdin = openSync(join(folder, "stdin"), "r");
     const stdout = this.#pipe(output, (chunk) => {
       try {
-        (this.#resumed ?? this.stdout).write(chunk);
+        this.stdout.write(chunk);
       } catch (error) {
         this.#error = error as Error;
       }
@@ -74,16 +72,10 @@ export class Streams {
     this.#logFile.read();
   }
 
-  /** Call it once `stdout` has the output of an earlier run. @param earlierBytes The part that precedes its save. */
-  resumeOutput(earlierBytes: number): void {
-    this.#resumed = new ResumedOutput(this.stdout, earlierBytes);
-  }
-
   /** Brings all that has been printed into `stdout`, and returns its length. */
   settleOutput(): number {
     const [drainStdout] = this.#drains;
     drainStdout?.();
-    this.#resumed?.settle();
     return this.stdout.bytes;
   }
 
@@ -118,7 +110,6 @@ export class Streams {
   drain(): OutputSpool {
     for (const drain of this.#drains) drain();
     this.#logFile.read();
-    this.#resumed?.settle();
     if (this.#error !== undefined) throw this.#error;
     this.stdout.close();
     return this.stdout;
@@ -130,7 +121,6 @@ export class Streams {
     for (const drain of this.#drains) drain();
     this.#logFile.remove();
     this.onLog = onLog;
-    this.#resumed = undefined;
     this.stdout.remove();
     this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.log = Buffer.alloc(0);

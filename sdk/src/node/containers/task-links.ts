@@ -26,13 +26,13 @@ export class TaskLinks {
   readonly #root: Folder = { layers: [], known: new Map() };
 
   /** @param mounts The layers of each folder in the container's root to which a link may lead. */
-  constructor(mounts: Record<"out" | "in", Folder["layers"]>) {
+  constructor(mounts: Record<"out" | "in" | "checkpoint", Folder["layers"]>) {
     for (const [name, layers] of Object.entries(mounts)) this.#root.known.set(name, { layers, known: new Map() });
   }
 
-  /** The regular file to which a path in /out leads; undefined if there is none, or the way leaves the mounts. */
+  /** The regular file to which a path from the container's root leads; undefined if there is none, or the way leaves the mounts. */
   async fileAt(path: string): Promise<LinkedFile | undefined> {
-    const names = ["out", ...path.split("/")];
+    const names = path.split("/");
     const trail: Folder[] = [];
     for (let count = 0; count < MAX_NAMES && names.length > 0; count++) {
       const name = names.shift() as string;

@@ -57,19 +57,24 @@ export async function fetchInputs(
   };
 }
 
-/** @returns The list of the stored files. @throws HostFailure; the signal's reason. */
-export async function storeOutput(
-  stdout: OutputSpool,
+/**
+ * @param what Its name in the task's log.
+ * @returns The encoded list of the stored files.
+ * @throws HostFailure; the signal's reason.
+ */
+export async function storeFolder(
+  what: string,
   { entries }: OutFolder,
   task: TransferringTask,
-): Promise<Buffer> {
+  stdout?: OutputSpool,
+): Promise<string> {
   const { secret, signal, storeFiles } = task;
   if (storeFiles === undefined) throw new TypeError("The task has no place for its files.");
   const files = entries.flatMap(({ name, path, size }) => (path === undefined ? [] : [{ name, path, size }]));
   const names = entries.map(({ name }) => decodeName(name));
   const folders = names.filter((name, at) => name.endsWith("/") && !names[at + 1]?.startsWith(name));
-  const total = stdout.bytes + totalSize(files);
-  const show = progressLog("uploading the output", task);
+  const total = (stdout?.bytes ?? 0) + totalSize(files);
+  const show = progressLog(`uploading ${what}`, task);
   let done = 0;
   const onBytes = (bytes: number): void => {
     done += bytes;
@@ -77,14 +82,14 @@ export async function storeOutput(
   };
   // Equal outputs of a job and of its checks get equal hashes, and the image's key alone opens none of them.
   const keyOf = async (cid: string): Promise<Hex> => toHex(await deriveKey(toBytes(secret as Hex), `output/${cid}`));
-  const paths = [stdout.toFile(), ...files.map(({ path }) => decodeName(path))];
-  const [stream, ...stored] = await storeFiles(paths, { keyOf: secret ? keyOf : undefined, onBytes, signal }).catch(
-    asHostFailure("The output cannot be stored", task),
+  const paths = [...files.map(({ path }) => decodeName(path)), ...(stdout ? [stdout.toFile()] : [])];
+  const stored = await storeFiles(paths, { keyOf: secret ? keyOf : undefined, onBytes, signal }).catch(
+    asHostFailure(`The files of ${what} cannot be stored`, task),
   );
   const list: FileList = {
-    stream,
+    stream: stored[files.length],
     files: files.map(({ name }, at) => [decodeName(name), stored[at] as StoredFile]),
     folders: folders.map((name) => name.slice(0, -1)),
   };
-  return Buffer.from(encodeFileList(list));
+  return encodeFileList(list);
 }

@@ -88,10 +88,10 @@ export class WorkingFolder {
     return true;
   }
 
-  /** Resolves the links of the task that has just ended. */
-  links(): TaskLinks {
+  /** Resolves the links of the task that has just ended. @param checkpoint The folder that is its /checkpoint. */
+  links(checkpoint: string): TaskLinks {
     const lower = this.#isOverlay ? this.#sources.toReversed() : [];
-    return new TaskLinks({ out: [this.path, ...lower], in: [this.#inputs] });
+    return new TaskLinks({ out: [this.path, ...lower], in: [this.#inputs], checkpoint: [checkpoint] });
   }
 
   async #original(name: string): Promise<{ path: Buffer; stats: Stats } | undefined> {

@@ -1,3 +1,4 @@
+import { RESUME_VARIABLE } from "../containers/checkpoints/resume-variable.ts";
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { MOVING_IN_R } from "./moving.ts";
 import { OLDER_WORKER } from "./script-files.ts";
@@ -7,8 +8,9 @@ export const LINKED_SOURCES = "/data/.script";
 
 /** `set.seed` takes only 31 bits, with which two tasks of a large job would draw the same numbers. */
 const SEEDING = `state <- 0
+  seed <- Sys.getenv("${RESUME_VARIABLE}", Sys.getenv("CONUN_SEED"))
   for (start in 3 + 7 * 0:9) {
-    set.seed(strtoi(substr(Sys.getenv("CONUN_SEED"), start, start + 6), 16L))
+    set.seed(strtoi(substr(seed, start, start + 6), 16L))
     state <- (7 * state + sample.int(2^32 - 1, 624, replace = TRUE)) %% (2^32 - 1)
   }
   assign(".Random.seed", c(.Random.seed[1], 624L, as.integer(state - (2^31 - 1))), globalenv())`;

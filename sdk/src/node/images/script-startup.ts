@@ -1,3 +1,4 @@
+import { RESUME_VARIABLE } from "../containers/checkpoints/resume-variable.ts";
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
 import { SCRIPT_FOLDER } from "./file-places.ts";
@@ -171,7 +172,7 @@ if "CONUN_STARTED" not in os.environ:
     note_handled_signals()
     require_usable_gpu()
     import random
-    random.seed(os.environ.get("CONUN_SEED"))
+    random.seed(os.environ.get("${RESUME_VARIABLE}") or os.environ.get("CONUN_SEED"))
     if is_on_older_worker:
         print("${OLDER_WORKER}", file=sys.stderr)
     if has_only_links:

@@ -1,10 +1,12 @@
 import { trapName } from "@conun/vm";
 import type { DisputeSource } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
+import { partsOf } from "../../files/attachments.ts";
+import { decodeFileList, filesOf, isOutputPath } from "../../files/file-list.ts";
 import type { JobId } from "../../protocol/primitives.ts";
-import { splitLog } from "../../runtimes/container-result.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
 import { ownWords } from "../../scripts/places.ts";
+import { totalSize } from "../../sizes.ts";
 import { runTask } from "./runtime.ts";
 
 /** What a task of a job came to when it was run here. */
@@ -18,6 +20,8 @@ export interface Replay {
   readonly trap: string | undefined;
   readonly steps: bigint;
   readonly output: Uint8Array;
+  /** The size of a container's output of more than 10 MiB. Such an output is not kept, so `output` is empty. */
+  readonly largeOutputBytes?: number;
   /** What it wrote to standard error, which workers keep only for failed container tasks; cut at 64 KiB. */
   readonly log: Uint8Array;
 }
@@ -38,8 +42,19 @@ export async function replayOf(
   const ended = await runTask(executable, material.spec, input.region, signal).finally(() =>
     executable[Symbol.dispose](),
   );
-  const { kind, code, steps } = ended;
-  const { output } = executable.traits.isDeterministic ? ended : splitLog(ended);
+  const parts = executable.traits.isDeterministic ? undefined : partsOf(ended);
+  const { kind, code, output } = parts ?? ended;
+  const list = decodeFileList(parts?.attachments.output ?? "", isOutputPath);
+  const large = list && { largeOutputBytes: totalSize(filesOf(list)) };
   const log = await ownWords(ended.log, material.program);
-  return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps, output, log };
+  return {
+    task,
+    kind,
+    code,
+    trap: kind === "trapped" ? trapName(code) : undefined,
+    steps: ended.steps,
+    output,
+    ...large,
+    log,
+  };
 }

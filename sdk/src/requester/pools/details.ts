@@ -1,34 +1,33 @@
+import { partsOf, type ResultParts } from "../../files/attachments.ts";
 import type { FileSource } from "../../files/stored-file.ts";
-import { hasStoredOutput } from "../../files/stored-output.ts";
-import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
-import { missingNetwork } from "../../runtimes/missing-network.ts";
+import { failureReason } from "../../runtimes/container-result.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { hasFailed } from "../verify/comparison.ts";
-import { withStoredOutput } from "./stored-results.ts";
+import { withStoredFiles } from "./stored-results.ts";
+
+type Bare = Omit<TaskResult, "batch" | "root" | "final">;
 
 /**
- * A result with its stored files, or with its standard error and the limit that it exceeded. A deterministic program publishes
+ * A result with its stored files, and if it failed, with its standard error and the reason. A deterministic program publishes
  * no log, because a replay gives it.
  */
 export function withDetails(result: TaskResult, traits: ProgramTraits, source: FileSource): TaskResult {
-  const isStored = !traits.isDeterministic && hasStoredOutput(result);
-  return isStored ? withStoredOutput(result, traits, source) : withFailure(result, traits);
+  if (traits.isDeterministic || !hasFailed(result)) return result;
+  const parts = partsOf(result);
+  return withStoredFiles(withParts(result, parts), parts.attachments, traits, source);
 }
 
 /** The same for a result that has no stored files. */
-export function withFailure<Result extends Omit<TaskResult, "batch" | "root" | "final">>(
-  result: Result,
-  traits: ProgramTraits,
-): Result {
-  if (traits.isDeterministic || !hasFailed(result)) return result;
-  const { output, log } = splitLog(result);
-  const reason = exceededLimit(result) ?? missingNetwork(log);
-  return {
-    ...result,
-    output,
-    log,
-    ...(reason !== undefined && { reason }),
-    text: () => new TextDecoder().decode(output),
-  };
+export function withFailure<Result extends Bare>(result: Result, traits: ProgramTraits): Result {
+  return traits.isDeterministic || !hasFailed(result) ? result : withParts(result, partsOf(result));
+}
+
+function withParts<Result extends Bare>(result: Result, parts: ResultParts): Result {
+  const { kind, code, output, log, attachments } = parts;
+  const text = (): string => new TextDecoder().decode(output);
+  const own = { ...result, kind, code, output, text, ...(attachments.resumed && { resumed: true }) };
+  if (!hasFailed(parts)) return { ...own, trap: undefined };
+  const reason = failureReason(parts, log);
+  return { ...own, log, ...(reason !== undefined && { reason }) };
 }

@@ -41,6 +41,18 @@ type Camp = readonly Run[];
 const authorsOf = (runs: readonly Run[]): Set<Author> => new Set(runs.map(({ author }) => author));
 const membersOf = (authors: Iterable<Author>): Address[] => [...authors].filter((author) => author !== HERE);
 
+/** A run that has resumed from a checkpoint prints and draws differently from an undisturbed one, so its dissent is no evidence. */
+async function withoutResumedDissent(all: readonly Camp[]): Promise<{ camps: Camp[]; resumed: Run[] }> {
+  const camps: Camp[] = [];
+  const resumed: Run[] = [];
+  for (const camp of all) {
+    const results = await Promise.all(camp.map((run) => run.result()));
+    if (all.length > 1 && results.every((result) => result?.resumed)) resumed.push(...camp);
+    else camps.push(camp);
+  }
+  return { camps, resumed };
+}
+
 export class Inquiry {
   doubt: Doubt | undefined;
   /** Tasks on which two authors agree. */
@@ -227,12 +239,16 @@ export class Inquiry {
     if (this.#agreed.get(task) === key()) return [];
     this.confirmed.delete(task);
     for (;;) {
-      const camps = await this.#campsOf(task);
-      if (camps === undefined) {
+      const found = await this.#campsOf(task);
+      if (found === undefined) {
         this.freed.add(task);
         this.#agreed.set(task, key());
         return [];
       }
+      const { camps, resumed } = await withoutResumedDissent(found);
+      // Any member can claim to have resumed, so a reader that wants checks cannot take such a result on trust.
+      if (this.#parts.share > 0 && resumed.some(({ source }) => source === "job"))
+        return { outcome: "disputed", task, suspects: [], isResumed: true };
       const [best = [], ...others] = camps;
       const [majority, dissenters] = [authorsOf(best), authorsOf(others.flat())];
       if (others.length === 0) {

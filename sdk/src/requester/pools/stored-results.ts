@@ -3,11 +3,13 @@ import { concat, TrapReason, trapName } from "@conun/vm";
 import { encodeName, withOriginalNames, withSafeNames } from "@conun/vm/internal";
 import { mapAtOnce } from "../../concurrent.ts";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
+import type { Attachments } from "../../files/attachments.ts";
 import { decodeFileList, filesOf, isOutputPath } from "../../files/file-list.ts";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
 import {
   isLost,
   MAX_LOADED_BYTES,
+  type StoredFolder,
   type StoredOutput,
   streamingComparers,
   undelivered,
@@ -29,24 +31,29 @@ const withOutput = (result: TaskResult, output: Uint8Array): TaskResult => ({
   text: () => new TextDecoder().decode(output),
 });
 
-/** The success that a worker's list of files stands for. Nothing is downloaded. */
-export function withStoredOutput(
-  published: TaskResult,
+/** Adds the stored output and the checkpoint that a worker has listed. Nothing is downloaded. */
+export function withStoredFiles(
+  result: TaskResult,
+  lists: Pick<Attachments, "output" | "checkpoint">,
   { diskBytes = DEFAULT_DISK_BYTES }: ProgramTraits,
   source: FileSource,
 ): TaskResult {
-  const list = decodeFileList(new TextDecoder().decode(published.output), isOutputPath);
-  const result = withOutput(published, new Uint8Array(0));
-  if (list?.stream === undefined || totalSize(filesOf(list)) > diskBytes)
-    return undelivered(result, "Its worker published an invalid list of output files.");
-  const stored: StoredOutput = {
-    size: totalSize(filesOf(list)),
-    stdout: list.stream,
-    ...withSafeNames({ files: new Map(list.files), folders: list.folders }),
-    source,
-    read: (file, signal) => readStoredFile(file, { ...source, signal }),
+  const open = (text: string | undefined): (StoredFolder & { readonly stdout?: StoredFile }) | undefined => {
+    const list = text === undefined ? undefined : decodeFileList(text, isOutputPath);
+    if (list === undefined || totalSize(filesOf(list)) > diskBytes) return undefined;
+    return {
+      size: totalSize(filesOf(list)),
+      ...(list.stream && { stdout: list.stream }),
+      ...withSafeNames({ files: new Map(list.files), folders: list.folders }),
+      source,
+      read: (file, signal) => readStoredFile(file, { ...source, signal }),
+    };
   };
-  return { ...result, kind: "halted", code: 0, trap: undefined, stored };
+  const [output, checkpoint] = [open(lists.output), open(lists.checkpoint)];
+  const stored = output?.stdout && { ...output, stdout: output.stdout };
+  if ((lists.output !== undefined && !stored) || (lists.checkpoint !== undefined && !checkpoint))
+    return undelivered(withOutput(result, new Uint8Array(0)), "Its worker published an invalid list of output files.");
+  return { ...result, ...(stored && { stored }), ...(checkpoint && { checkpoint }) };
 }
 
 /** A result with its stored files in `output`, as a small one has them. One that is too large for that counts as failed. */
@@ -54,6 +61,7 @@ export async function loadOutput(result: TaskResult, signal: AbortSignal | undef
   const { stored, ...rest } = result;
   if (stored === undefined) return result;
   if (stored.size > MAX_LOADED_BYTES) {
+    if (hasFailed(result)) return result;
     const reason = `The task succeeded, but its output of ${size(stored.size)} exceeds the ${size(MAX_LOADED_BYTES)} that are read into memory. \`conun job get\` saves it.`;
     const code = TrapReason.outputLimit;
     return { ...result, kind: "trapped", code, trap: trapName(code), reason };

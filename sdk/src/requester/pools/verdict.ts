@@ -9,7 +9,13 @@ import type { Comparison } from "./record.ts";
 /** Why differing results could not be decided. */
 export type Doubt =
   | { readonly outcome: "unreproducible"; readonly task: number }
-  | { readonly outcome: "disputed"; readonly task: number; readonly suspects: readonly Address[] };
+  | {
+      readonly outcome: "disputed";
+      readonly task: number;
+      readonly suspects: readonly Address[];
+      /** Whether the result of the job is that of a run that resumed from a checkpoint. */
+      readonly isResumed?: true;
+    };
 
 /** Why some checks were not made. */
 export type Obstacle =
@@ -90,6 +96,8 @@ const counted = (count: number, noun: string): string => `${count} ${noun}${coun
 function describeDoubt(doubt: Doubt, nameOf: NameOf): string {
   if (doubt.outcome === "unreproducible")
     return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified.`;
+  if (doubt.isResumed)
+    return `Task ${doubt.task} resumed from a checkpoint, and its check, which started from the beginning, gave another output. That is no sign of a faulty member, but the results are unverified. \`conun job get --check 0\` accepts them unchecked.`;
   return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here (unless tasks read mounts), and fetch the results again.`;
 }
 
@@ -123,6 +131,7 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const replacements = Map.groupBy(replaced, ({ member, author }) => `${member} ${author === member}`);
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
+  const isResumed = doubt?.outcome === "disputed" && doubt.isResumed;
   const sentences = [
     ...liars.map((owner) => {
       const deed = DEEDS[violations.get(owner) ?? "outvoted"];
@@ -134,8 +143,8 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
     doubt !== undefined && describeDoubt(doubt, nameOf),
     (doubt !== undefined || liars.length > 0) && difference !== undefined && difference.text,
-    doubt?.outcome === "disputed" && "The program may also be the cause.",
-    doubt !== undefined && adviceFor(difference, findings.comparison, findings.jobId),
+    doubt?.outcome === "disputed" && !isResumed && "The program may also be the cause.",
+    doubt !== undefined && !isResumed && adviceFor(difference, findings.comparison, findings.jobId),
     ...slow.map(
       (owner) =>
         `Member ${nameOf(owner)} exceeded the time limit or its output limit in all its tasks, although another member finished one of them, so its results are unchecked.`,

@@ -8,6 +8,7 @@ import type { TaskResult as Outcome } from "../../storage/codec/outputs-bundle.t
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import { withFailure } from "../pools/details.ts";
+import { checkpointNotice } from "../pools/left-checkpoints.ts";
 import { warn } from "../request/accept.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { DirectRun, StreamParts, StreamResult, StreamTask } from "./types.ts";
@@ -50,6 +51,7 @@ export class StreamDelivery {
       if (isKept) return;
       direct.delivered = { ...direct.delivered, digest };
     }
+    if (result.checkpoint !== undefined) warn(this.#parts.options, checkpointNotice(job.id));
     this.wanted.delete(index);
     await this.#parts.onResult({ ...result, index });
   }

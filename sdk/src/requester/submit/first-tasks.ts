@@ -9,8 +9,7 @@ import { hasStoredOutput } from "../../files/stored-output.ts";
 import { plainLog } from "../../logs/lines.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
-import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
-import { missingNetwork } from "../../runtimes/missing-network.ts";
+import { failureReason, limitOf, splitLog } from "../../runtimes/container-result.ts";
 import { authorsOf } from "../pools/authors.ts";
 import { fitnessFor } from "../pools/fitness.ts";
 import { holdersOf, watchOffline } from "../track/liveness.ts";
@@ -145,7 +144,7 @@ function refusal(lead: string, jobId: string, example: TaskResult): Error {
   const { log } = splitLog(example);
   const text = new TextDecoder().decode(log).slice(-LOG_SHOWN).trimEnd();
   const ending = trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`;
-  const how = exceededLimit(example) ?? `${ending} ${missingNetwork(log) ?? ""}`.trimEnd();
+  const how = [limitOf(example) === undefined && ending, failureReason(example, log)].filter(Boolean).join(" ");
   const message = `${lead} Task ${task}: ${how}`;
   const shown = plainLog(log).slice(-LOG_SHOWN);
   return failure("TRIAL_FAILED", shown === "" ? message : `${message}\n${shown}`, {

@@ -1,5 +1,5 @@
 import { MAX_CHECKPOINT_BYTES, trapName } from "@conun/vm";
-import type { StoredOutput } from "../../files/stored-output.ts";
+import type { StoredFolder, StoredOutput } from "../../files/stored-output.ts";
 import { current } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
@@ -24,6 +24,10 @@ export interface TaskResult {
   readonly output: Uint8Array;
   /** With `stream`, an output of more than 10 MiB of a container task, in place of `output`. */
   readonly stored?: StoredOutput;
+  /** The files that a container task left in /checkpoint, whether it succeeded or failed. They stay in storage until they are read. */
+  readonly checkpoint?: StoredFolder;
+  /** Set if a container task continued from a checkpoint. Its output may then differ from that of an undisturbed run. */
+  readonly resumed?: true;
   /** `halted`: the program ended; `trapped`: the machine stopped it. */
   readonly kind: "halted" | "trapped";
   /** Exit code, or number of the trap. */
@@ -104,7 +108,8 @@ export const keptOf = (state: JobState): JobState | undefined =>
 /** Bytes of memory that results take, roughly. */
 export const bytesOf = (results: readonly TaskResult[]): number =>
   results.reduce(
-    (bytes, { output, stored }) => bytes + RESULT_BYTES * (1 + (stored?.files.size ?? 0)) + output.length,
+    (bytes, { output, stored, checkpoint }) =>
+      bytes + RESULT_BYTES * (1 + (stored?.files.size ?? 0) + (checkpoint?.files.size ?? 0)) + output.length,
     0,
   );
 

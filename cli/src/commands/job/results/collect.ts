@@ -12,6 +12,7 @@ import {
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
+import { LeftCheckpoints } from "@conun/sdk/internal/node";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
@@ -131,6 +132,7 @@ export async function writeResults(
   };
   /** The job as the runner follows it: its state is already read. */
   let source = job;
+  const checkpoints = new LeftCheckpoints();
   const { writer, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
     if (postedNames !== undefined) await requireOwnIndex(out);
     const writer = await folder.openWriter(posted, postedNames, recorder);
@@ -149,6 +151,7 @@ export async function writeResults(
         const index = writer.indexOf(delivered.index);
         if (index === undefined) return;
         const result = { ...delivered, index };
+        checkpoints.add(result);
         await recorder?.noteSource(result, from.id);
         return files === undefined ? writer.write(result) : files.write(result, from);
       },
@@ -206,6 +209,7 @@ export async function writeResults(
     missing,
     failed,
     ...(logged.length > 0 && { logged }),
+    ...(checkpoints.tasks > 0 && { checkpoints: checkpoints.tasks }),
     ...(summary.exclusions && { exclusions: summary.exclusions }),
     spent,
     refunded,
@@ -233,6 +237,7 @@ export async function writeResults(
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ["by sample", sampleList.text],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
+    ["checkpoints", checkpoints.describe(job.id)],
     ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
     ...logged.map(({ message }): Row => ["warning", message]),
     ...(words.isLab ? labRows() : marketRows()),
@@ -274,6 +279,10 @@ export async function settleOne(
   const forgeries = forgeriesText(received.forgeries, wordsFor(context));
   if (forgeries !== undefined) context.out.note(`warning: ${forgeries}`);
   if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
+  const checkpoints = new LeftCheckpoints();
+  checkpoints.add(last);
+  const leftFiles = checkpoints.describe(job.id);
+  if (leftFiles !== undefined) context.out.note(leftFiles);
   if (!isShown) {
     await show(context, last).catch((error: unknown) => {
       throw left(error, job, false);

@@ -3,11 +3,14 @@ import { existsSync } from "node:fs";
 import { rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import type { StoredFile } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
 import type { FailedOutput, ResultFiles } from "../record/folder-state.ts";
-import { layoutOf } from "./layout.ts";
-import { inspect, removeUnedited } from "./own-files.ts";
+import { type Layout, layoutOf } from "./layout.ts";
+import type { Computed } from "./outcomes.ts";
+import { fileCid, inspect, removeUnedited } from "./own-files.ts";
+import { hasContent } from "./stored-files.ts";
 
 /** Hidden, so that it never becomes an input. */
 const FAILED = ".failed";
@@ -21,13 +24,13 @@ export const isFailedFolder = (name: string): boolean => name.replace(/-\d+$/, "
  */
 export async function saveFailedOutput(
   out: string,
-  { input, output }: { readonly input: string; readonly output: Uint8Array },
+  input: string,
+  { output, stored }: Pick<Computed, "output" | "stored">,
   earlier: FailedOutput | undefined,
   write: (path: string) => Promise<void>,
 ): Promise<FailedOutput> {
-  const layout = await layoutOf(join(out, FAILED, input), splitOutput(output));
-  const files: ResultFiles = [];
-  for (const [name, content] of layout.files) files.push([name, await contentCid(content)]);
+  const layout = await layoutOf<Uint8Array | StoredFile>(join(out, FAILED, input), stored ?? splitOutput(output));
+  const files = await cidsOf(layout, earlier && join(out, earlier.name));
   const isSame = earlier !== undefined && isDeepStrictEqual(earlier.files, files);
   if (isSame && (await inspect(join(out, earlier.name), files)).isComplete) return earlier;
   await removeFailedOutput(out, earlier);
@@ -36,8 +39,24 @@ export async function saveFailedOutput(
     const name = `${folder}/${input}`;
     if (existsSync(join(out, folder)) && !(await isFree(join(out, name), files))) continue;
     await write(join(out, name));
-    return { name, files };
+    return { name, files: stored === undefined ? files : await cidsOf(layout, join(out, name)) };
   }
+}
+
+/**
+ * The CIDs of an output's plain files. That of an encrypted file is known only from a local copy, and is empty without one.
+ *
+ * @param path Where the output may have been saved.
+ */
+async function cidsOf({ files }: Layout<Uint8Array | StoredFile>, path: string | undefined): Promise<ResultFiles> {
+  const cidOf = async (name: string, file: Uint8Array | StoredFile): Promise<string> => {
+    if (file instanceof Uint8Array) return contentCid(file);
+    if (file.key === undefined) return file.cid;
+    return path !== undefined && (await hasContent(join(path, name), file)) ? fileCid(join(path, name), file.size) : "";
+  };
+  const cids: ResultFiles = [];
+  for (const [name, file] of files) cids.push([name, await cidOf(name, file)]);
+  return cids;
 }
 
 async function isFree(path: string, files: ResultFiles): Promise<boolean> {

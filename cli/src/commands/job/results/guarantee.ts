@@ -43,6 +43,9 @@ export function disputedFailure(
 ): Error | undefined {
   const disputed = verdicts.find(({ outcome }) => outcome === "disputed");
   const details = { jobId, suspects: disputed?.suspects };
-  const hint = `Do not rely on these results. Once a third opinion is available, run ${getCommandText(jobId, out)}.`;
+  const hint =
+    disputed?.suspects.length === 0
+      ? `If you trust the pool, run ${getCommandText(jobId, out)} with --check 0.`
+      : `Do not rely on these results. Once a third opinion is available, run ${getCommandText(jobId, out)}.`;
   return disputed && cliError("RESULTS_UNVERIFIED", disputed.message, { hint, details });
 }

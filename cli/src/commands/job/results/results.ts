@@ -119,7 +119,7 @@ export class ResultWriter {
    * @throws CliError OUTPUT_EXISTS if another file is in the way.
    */
   async write(result: Computed, replaces = false): Promise<void> {
-    const { path } = this.#placeOf({ ...result, bytes: result.output.length });
+    const { path } = this.#placeOf({ ...result, bytes: result.stored?.size ?? result.output.length });
     const { index, reason, log, doubt } = result;
     const earlier = this.#failedOutputAt(index);
     const save = path === undefined ? undefined : () => this.#writeFile(path, result);
@@ -200,13 +200,13 @@ export class ResultWriter {
   }
 
   async #replaceFailedOutput(result: Computed, earlier: FailedOutput | undefined): Promise<void> {
-    const { index, output, trap } = result;
+    const { index, output, stored, trap } = result;
     const input = this.names?.[index];
     if (input === undefined || trap === UNDELIVERED) return;
     let saved: FailedOutput | undefined;
-    if (outcome(result) === "ok" || output.length === 0) await removeFailedOutput(this.#folder, earlier);
-    else
-      saved = await saveFailedOutput(this.#folder, { input, output }, earlier, (path) => this.#writeFile(path, result));
+    if (outcome(result) === "ok" || (stored?.size ?? output.length) === 0)
+      await removeFailedOutput(this.#folder, earlier);
+    else saved = await saveFailedOutput(this.#folder, input, result, earlier, (path) => this.#writeFile(path, result));
     if (this.recorder !== undefined) await this.recorder.noteFailedOutput(index, saved);
     else if (saved === undefined) this.#failedOutputs.delete(index);
     else this.#failedOutputs.set(index, saved);

@@ -11,7 +11,7 @@ import {
   rawPath,
   renameWhenFree,
   type StoredFile,
-  type StoredOutput,
+  type StoredFolder,
 } from "@conun/sdk/internal/node";
 import type { Following } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
@@ -39,7 +39,7 @@ export async function hasContent(path: string, { cid, size, key }: StoredFile, s
 export async function writeStored(
   path: string,
   { files, folders }: Layout<StoredFile>,
-  { source }: StoredOutput,
+  { source }: StoredFolder,
   { onProgress, signal }: Following,
 ): Promise<void> {
   const isInPlace = async (target: string, file: StoredFile): Promise<boolean> => {

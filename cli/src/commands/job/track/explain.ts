@@ -1,8 +1,7 @@
 import { hash } from "node:crypto";
 import { roughCon } from "@conun/cli-kit";
-import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
+import { megabytes } from "@conun/sdk/internal/node";
 import { describeReason, readNames } from "@conun/sdk/internal/status";
-import { taskLimitsOf } from "@conun/sdk/private";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
@@ -46,7 +45,7 @@ export async function explainCommand(
   const { stopped, reasons } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
-  const isCut = replayed?.trap === "outputLimit" && Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
+  const largeBytes = replayed?.largeOutputBytes;
   const match = replayed && (await compareReplay(job, replayed, context.signal));
   const guarantee = await job.guarantee(context).catch(() => undefined);
   const finished = await finishedRuns(job, task, context.signal);
@@ -88,9 +87,10 @@ export async function explainCommand(
         ...finished.rows,
         ["paid", isLab ? undefined : `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? endingText(outcome(replayed))}, ${replayed.steps} steps`],
-        ["output SHA-256", replayed && hash("sha256", replayed.output)],
+        largeBytes === undefined
+          ? ["output SHA-256", replayed && hash("sha256", replayed.output)]
+          : ["output", megabytes(largeBytes)],
         ["published result", match?.text],
-        ["note", isCut ? "only a local run is limited to 10 MiB of output; workers store a larger one" : undefined],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
       "",

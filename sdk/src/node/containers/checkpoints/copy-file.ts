@@ -38,8 +38,6 @@ const indexSchema = z.object({
   /** What may be missing from the output, for the log of each later run. */
   warnings: z.array(z.string()),
   stdoutBytes: count,
-  /** So many of them were printed before the save. */
-  earlierBytes: count,
   entries: z.array(entrySchema).check(z.maxLength(2 * MAX_FILES)),
 });
 

@@ -22,7 +22,7 @@ const SPACING = { seconds: 2, factor: 50 } as const;
 const LEAVING_SECONDS = 60;
 /** The exit code for "saved, start me again", as in HTCondor. */
 const SAVED_CODE = 85;
-/** The log warns if saves have had no copy for so many seconds. */
+/** If saves have had no copy for so many seconds, the folders are copied as they are. */
 const OVERDUE_SECONDS = 600;
 
 export interface SavingTask {
@@ -44,8 +44,6 @@ interface Mark {
 
 /** The latest change of /checkpoint, until it has a copy. */
 interface Save {
-  /** Of standard output, before it. */
-  readonly earlierBytes: number;
   mark?: Mark | undefined;
 }
 
@@ -55,9 +53,7 @@ export class SaveWatch {
   readonly #checkpoint: TaskCheckpoint;
   readonly #rhythm: SaveRhythm;
   #stamp = "";
-  #stdoutBytes = 0;
   #save: Save | undefined;
-  #obstacle = "it is never unchanged for long enough";
   /** In running time. */
   #nextCopyAt = 0;
   #overdueAt: number | undefined;
@@ -85,7 +81,6 @@ export class SaveWatch {
   poll(): void {
     if (this.#polling !== undefined || this.#isClosed || performance.now() < this.#nextPollAt) return;
     if (this.#stamp === "" && isEmpty(this.#task.mounts["/checkpoint"])) {
-      this.#stdoutBytes = this.#task.streams.stdout.bytes;
       this.#rhythm.noteNoChange(this.#task.seconds());
       return;
     }
@@ -112,6 +107,7 @@ export class SaveWatch {
   async close(code?: number): Promise<boolean> {
     this.#isClosed = true;
     await this.#polling;
+    this.#noteOutput();
     const hasLeft = code !== undefined && this.#isLeaving(code);
     if (hasLeft && (code === 0 || code === SAVED_CODE)) {
       await this.#copyLastSave().catch((error: Error) => this.#giveUp(error));
@@ -127,9 +123,10 @@ export class SaveWatch {
 
   async #advance(): Promise<void> {
     const { seconds } = this.#task;
+    this.#noteOutput();
+    if (seconds() >= (this.#overdueAt ?? Infinity)) return this.#copyOverdue();
     if (await this.#noteChange()) {
       await this.#askToFlush();
-      if (seconds() >= (this.#overdueAt ?? Infinity)) this.#warn(this.#obstacle);
       return;
     }
     const save = this.#save;
@@ -140,8 +137,29 @@ export class SaveWatch {
       await this.#whileFrozen(() => this.#mark(save));
     } else if (this.#rhythm.hasEnded(seconds()) && (this.#request !== undefined || seconds() >= this.#nextCopyAt)) {
       const { mark } = save;
-      if (await this.#whileFrozen(() => this.#copy(save, mark))) await this.#keep();
+      if (await this.#whileFrozen(() => this.#copy(mark))) await this.#keep();
     }
+  }
+
+  #noteOutput(): void {
+    const { mounts, out, streams } = this.#task;
+    if (this.#checkpoint.isOutputAccounted || isEmpty(mounts["/checkpoint"])) return;
+    if (streams.stdout.bytes > 0 || !out.isUntouched()) this.#checkpoint.noteUncopiedOutput();
+  }
+
+  /** A program that never rests, or keeps a file open, gets what a crash at this moment would leave. */
+  async #copyOverdue(): Promise<void> {
+    const { frozen, out, seconds, streams } = this.#task;
+    const began = performance.now();
+    this.#overdueAt = seconds() + OVERDUE_SECONDS;
+    const isCopied = await frozen(async () => {
+      const written = new Set<number>();
+      await this.#noteChange();
+      const mark = { seconds: seconds(), stdoutBytes: streams.settleOutput(), out: await OutMark.take(out, written) };
+      return this.#copy(mark, written);
+    });
+    this.#frozenSeconds += (performance.now() - began) / 1000;
+    if (isCopied) await this.#keep();
   }
 
   /** @returns Whether any process has not flushed yet. */
@@ -150,16 +168,14 @@ export class SaveWatch {
   }
 
   async #noteChange(): Promise<boolean> {
-    const { seconds, streams } = this.#task;
-    const earlierBytes = this.#stdoutBytes;
-    this.#stdoutBytes = streams.stdout.bytes;
+    const { seconds } = this.#task;
     const stamp = await this.#readStamp();
     if (stamp === this.#stamp) {
       this.#rhythm.noteNoChange(seconds());
       return false;
     }
     this.#stamp = stamp;
-    this.#save = { earlierBytes };
+    this.#save = {};
     this.#rhythm.noteChange(seconds());
     this.#overdueAt ??= Math.max(seconds(), this.#nextCopyAt) + OVERDUE_SECONDS;
     return true;
@@ -184,23 +200,19 @@ export class SaveWatch {
   async #mark(save: Save): Promise<void> {
     const { mounts, out, pids, seconds, streams } = this.#task;
     const written = await filesBeingWritten(pids());
-    const [open] = [...(await listFolder(mounts["/checkpoint"]))].find(([, { ino }]) => written.has(ino)) ?? [];
-    if (open === undefined) {
+    const isOpen = [...(await listFolder(mounts["/checkpoint"])).values()].some(({ ino }) => written.has(ino));
+    if (!isOpen) {
       save.mark = { seconds: seconds(), stdoutBytes: streams.settleOutput(), out: await OutMark.take(out, written) };
       return;
     }
-    this.#obstacle = `${quoted("/checkpoint", open)} stays open for writing`;
-    if (this.#rhythm.quietSeconds(seconds()) >= LONGEST_WAIT_SECONDS) this.#giveUp(new Error(this.#obstacle));
+    if (this.#rhythm.quietSeconds(seconds()) >= LONGEST_WAIT_SECONDS) this.#finishSave();
   }
 
-  /** @returns False if /out is not ready. */
-  async #copy({ earlierBytes }: Save, mark: Mark): Promise<boolean> {
+  /** @param written The inodes of the files to treat as being written. @returns False if /out is not ready. */
+  async #copy(mark: Mark, written?: ReadonlySet<number>): Promise<boolean> {
     const { mounts, pids, streams } = this.#task;
-    const out = await mark.out.state(mounts, await filesBeingWritten(pids()));
-    if (out === undefined) {
-      this.#obstacle = "a file in /out is being written";
-      return false;
-    }
+    const out = await mark.out.state(mounts, written ?? (await filesBeingWritten(pids())));
+    if (out === undefined) return false;
     const saved: (CopyEntry | undefined)[] = [];
     for (const [name, stats] of await listFolder(mounts["/checkpoint"])) {
       saved.push(await entryOf(mounts, "/checkpoint", name, stats));
@@ -208,7 +220,7 @@ export class SaveWatch {
     const entries = [...saved.filter((entry) => entry !== undefined), ...out.entries];
     const warnings = out.logs.map((name) => `${quoted("/out", name)} was open, and lacks what was not flushed`);
     const { seconds, stdoutBytes } = mark;
-    await this.#checkpoint.draft({ seconds, stdoutBytes, earlierBytes, entries, warnings }, mounts, streams.stdout);
+    await this.#checkpoint.draft({ seconds, stdoutBytes, entries, warnings }, mounts, streams.stdout);
     return true;
   }
 
@@ -231,17 +243,13 @@ export class SaveWatch {
     const save = this.#save;
     if (save === undefined) return;
     if (save.mark === undefined) await this.#mark(save);
-    if (save.mark !== undefined && (await this.#copy(save, save.mark))) await this.#keep();
+    if (save.mark !== undefined && (await this.#copy(save.mark))) await this.#keep();
   }
 
   #giveUp({ message }: Error): void {
     this.#finishSave();
     this.#nextPollAt = performance.now() + 1000;
-    this.#warn(message);
-  }
-
-  #warn(cause: string): void {
-    this.#checkpoint.warn(`/checkpoint has no current copy, because ${cause}`);
+    this.#checkpoint.warn(`/checkpoint has no current copy, because ${message}`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { open, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CheckpointName, CheckpointStore } from "../../../runtimes/checkpoint-store.ts";
@@ -14,7 +14,7 @@ import { CopyFile, type CopyIndex, type Roots, writeCopy } from "./copy-file.ts"
 const LOADING_SECONDS = 300;
 const MAX_WARNINGS = 8;
 
-export type Saved = Pick<CopyIndex, "seconds" | "stdoutBytes" | "earlierBytes" | "entries" | "warnings">;
+export type Saved = Pick<CopyIndex, "seconds" | "stdoutBytes" | "entries" | "warnings">;
 
 interface TaskCheckpointParts extends Pick<CheckpointName, "secret">, Pick<Execution, "onLog" | "signal"> {
   readonly name: () => string;
@@ -30,17 +30,21 @@ export class TaskCheckpoint {
   readonly #parts: TaskCheckpointParts;
   readonly #path: string;
   readonly #draftPath: string;
+  /** Without a copy, this file says that the task had output, which resuming from its folder would lose. */
+  readonly #uncopiedPath: string;
   readonly #warned = new Set<string>();
   #copy: CopyFile | undefined;
   /** Of the present run. */
   #start: Pick<CopyIndex, "seconds" | "progress" | "warnings"> = { seconds: 0, progress: 0, warnings: [] };
   #isUnproven = false;
   #hasFallenBack = false;
+  #hasUncopiedOutput = false;
 
   constructor(parts: TaskCheckpointParts) {
     this.#parts = parts;
     this.#path = join(dirname(parts.folder), "..", "copies", basename(parts.folder));
     this.#draftPath = `${this.#path}.draft`;
+    this.#uncopiedPath = `${this.#path}.uncopied`;
   }
 
   /** Whether the task has to start in a new container. */
@@ -48,9 +52,34 @@ export class TaskCheckpoint {
     return this.#copy !== undefined || existsSync(this.#parts.folder);
   }
 
+  /** Whether the next run finds what an earlier one has saved. */
+  get hasState(): boolean {
+    const { folder } = this.#parts;
+    return this.#copy !== undefined || (existsSync(folder) && !isEmpty(folder));
+  }
+
   /** The running time with which the present run has begun. */
   get earlierSeconds(): number {
     return this.#start.seconds;
+  }
+
+  /** Whether a later run would either get the output so far, or know that it is lost. */
+  get isOutputAccounted(): boolean {
+    return this.#copy !== undefined || this.#hasUncopiedOutput;
+  }
+
+  noteUncopiedOutput(): void {
+    writeFileSync(this.#uncopiedPath, "");
+    this.#hasUncopiedOutput = true;
+  }
+
+  /** Before a run: without a copy, a task whose output is lost starts from the beginning, so that its result is whole. */
+  async dropIfOutputIsLost(): Promise<void> {
+    if (this.#copy !== undefined || !existsSync(this.#uncopiedPath)) return;
+    await removeFolder(this.#parts.folder);
+    await rm(this.#uncopiedPath);
+    this.#hasUncopiedOutput = false;
+    this.#parts.onLog?.(Buffer.from("conun: the task starts from the beginning, because no save had a copy yet.\n"));
   }
 
   /** Finds the newest copy, here or in storage. */
@@ -60,19 +89,15 @@ export class TaskCheckpoint {
     if (!(await this.#fetch(after, Number.POSITIVE_INFINITY))) this.#offer();
   }
 
-  /**
-   * Prepares a container's folders and standard output for a run.
-   *
-   * @returns The bytes of output that precede the save, if there is a copy.
-   */
-  async restore(roots: Roots, stdout: OutputSpool): Promise<number | undefined> {
+  /** Prepares a container's folders and standard output for a run. */
+  async restore(roots: Roots, stdout: OutputSpool): Promise<void> {
     const { folder, key, onLog } = this.#parts;
     const copy = this.#copy;
     this.#isUnproven = copy !== undefined;
     if (copy === undefined) {
       const warnings = isEmpty(folder) ? [] : ["what the task had printed and written to /out is missing"];
       this.#begin({ seconds: 0, progress: 0, warnings });
-      return undefined;
+      return;
     }
     await removeFolder(folder);
     createMountFolder(folder);
@@ -84,7 +109,6 @@ export class TaskCheckpoint {
     );
     // An earlier job has been billed for its time.
     this.#begin({ ...index, seconds: index.key === key ? index.seconds : 0 });
-    return index.earlierBytes;
   }
 
   /** Writes a copy, which counts only after {@link keepDraft}. */
@@ -118,7 +142,8 @@ export class TaskCheckpoint {
   async remove(hasFailed: boolean): Promise<void> {
     const { folder, store } = this.#parts;
     if (hasFailed && this.#copy !== undefined) await store?.flush();
-    for (const path of [this.#path, this.#draftPath]) if (existsSync(path)) await rm(path, { force: true });
+    for (const path of [this.#path, this.#draftPath, this.#uncopiedPath])
+      if (existsSync(path)) await rm(path, { force: true });
     if (existsSync(folder)) await removeFolder(folder).catch(() => undefined);
   }
 

@@ -1,3 +1,5 @@
+import { RESUME_VARIABLE } from "../../containers/checkpoints/resume-variable.ts";
+
 /** Gives each task the random numbers of a new process: a fork would repeat those of every generator without a seed. */
 export const GENERATORS: string = `import contextlib, gc, os, pickle, random, sys, time
 
@@ -135,7 +137,7 @@ class Generators:
 
     def reseed(self):
         if self._state is None:
-            random.seed(os.environ["CONUN_SEED"])
+            random.seed(os.environ.get("${RESUME_VARIABLE}") or os.environ["CONUN_SEED"])
         else:
             random.setstate(self._state)
         for reseed in self._reseeders:
