@@ -31,7 +31,7 @@ class Calls:
     def __init__(self, initializer=None, *initargs, **options):
         self.options, self.streams = JobOptions.of(**options), Streams()
         setup = initializer and Initializer(initializer, initargs, may_keep_process=True)
-        self.capturer = Capturer(setup, self.options.is_native)
+        self.capturer = Capturer(setup, self.options.is_native, self.options.is_seeded)
         self.tasks, self.count = {}, 0
 
     def submit(self, function, *arguments):

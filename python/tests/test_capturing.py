@@ -200,12 +200,6 @@ class RandomNumbers(Scripts):
                 drawn.update(*in_one_process(parcel))
         self.assertEqual(len(drawn), 6)
 
-    def test_a_long_seed_is_not_taken_for_none(self):
-        for name, seed in ("unseeded", ""), ("literal", hex(2**127)), ("computed", "2**127"):
-            source = f"import numpy\n[rng] = numpy.random.default_rng({seed}).spawn(1)\ndraw = lambda: rng.random()"
-            module = self.module(name, source)
-            self.assertEqual(bool(Parcel(lambda one=module: one.draw(), [()]).seed_warning), bool(seed))
-
 
 class SharedMemory(Scripts):
     def test_a_mapped_array_can_be_read_but_not_written(self):

@@ -135,7 +135,6 @@ class Initializers(Scripts):
         seen, one, other = results_of(parcel)
         self.assertEqual((seen, parcel.keeps_process), (["mmmm", 1, 1, 1], False))
         self.assertNotEqual(one, other)
-        self.assertIn("The initializer creates or seeds", parcel.seed_warning)
         self.assertEqual([report.shown for report in tried(parcel).reports.values()], [repr(seen), repr(one)])
 
     def test_two_executors_have_different_programs(self):

@@ -131,13 +131,6 @@ class Generators(Project):
         self.assertRaisesRegex(ValueError, "only for conun.map", conun.Executor, seed="index")
         self.assertRaisesRegex(ValueError, "container", conun.map, abs, [1], seed="index", pool=1, native=True)
 
-    def test_a_generators_own_seed_is_not_dropped_in_silence(self):
-        seeded, unseeded = numpy.random.default_rng(1), numpy.random.default_rng()
-        self.assertIn("pass seed=", warnings_of(lambda _: seeded.random()))
-        module = self.module("seeding", "import random\nrandom.seed(1)\ndef draw(_):\n    return random.random()")
-        self.assertIn("random.seed is called outside", warnings_of(module.draw))
-        self.assertEqual(warnings_of(lambda _: seeded.random(), seed=1) + warnings_of(lambda _: unseeded.random()), "")
-
 
 class Settings(Project):
     def setUp(self):

@@ -7,10 +7,9 @@ import weakref
 from collections.abc import Hashable, Iterable
 
 from .call import Call, code_of
-from .call_parcel import REPEATED_BYTES, CallParcel, pickled_task
+from .call_parcel import REPEATED_BYTES, CallParcel, call_seed, pickled_task
 from .computed import describe_changed
 from .context import Context
-from .generators import task_seed
 from .initializer import CHANGED
 from .job_state import JobState
 from .library_settings import changed_settings
@@ -100,7 +99,7 @@ class Appender:
         inputs, size = [], 0
         for call in calls:
             pickled = pickled_task(call.parts, contexts, self._common, self._packer.generators)
-            inputs.append(self._parcel.input_of(task_seed(self._packer.options.seed, call.number, b""), pickled))
+            inputs.append(self._parcel.input_of(call_seed(call.parts, call.number, self._packer.options.seed), pickled))
             size += len(inputs[-1])
             if len(inputs[-1]) > MAX_INPUT_BYTES or size > REPEATED_BYTES:
                 return None

@@ -11,7 +11,7 @@ import cloudpickle
 from .capturing import Captured, Capturer
 from .computed import describe_changed
 from .context import Context
-from .generators import describe_initialized, describe_seeded, task_seed
+from .generators import Seed, task_seed
 from .initializer import CHANGED
 from .modules import imported_by
 from .options import JobOptions
@@ -32,8 +32,8 @@ class Streams:
     def __init__(self) -> None:
         self._numbers: dict[int, tuple[int, Any]] = {}
 
-    def add(self, calls: list[Captured]) -> list[Any]:
-        """Returns the calls' generators that are reseeded. One that only a single call has keeps its state."""
+    def add(self, calls: list[Captured]) -> None:
+        """A generator that only a single call has keeps its state."""
         uses = collections.Counter(id(one) for call in calls for one in call.generators)
         in_contexts = {key for context in {call.context for call in calls} for key in context.needs.generators}
         found = {
@@ -44,7 +44,6 @@ class Streams:
         }
         for key, one in found.items():
             self._numbers.setdefault(key, (len(self._numbers), one))
-        return list(found.values())
 
     def of(self, call: Captured) -> list[int | None]:
         keys = [*call.context.needs.generators, *map(id, call.generators)]
@@ -74,7 +73,7 @@ class CallParcel(Parcel):
         pieces = {context: common.pieces(context.chunks) for context in contexts}
         if initializer and initial:
             nonce = initializer.nonce if self.keeps_process else b""
-            seed = task_seed(options.seed, 0, b"initializer")
+            seed = capturer.initial_seed or task_seed(options.seed, 0, b"initializer")
             runner = Reference(InitializedRunner, (common.data, pieces[initial.context], seed, nonce))
         else:
             usual, count = uses.most_common(1)[0]
@@ -84,9 +83,9 @@ class CallParcel(Parcel):
             sender.send(part, "A setting")
         self._function = sender.file.getvalue()
 
-        generators = [*streams.add(calls), *[one for context in first for one in context.needs.generators.values()]]
+        streams.add(calls)
         pickles = [pickled_task(task, pieces, common, streams) for task in tasks.values()]
-        seeds = [task_seed(options.seed, number, b"") for number in tasks]
+        seeds = [call_seed(task, number, options.seed) for number, task in tasks.items()]
         self._common_files = initial.context.task_files if initial else set()
         self._own_files = {
             index: files
@@ -95,9 +94,7 @@ class CallParcel(Parcel):
         }
         self._complete(seeds, pickles, [context.settings for context in contexts])
         self.warnings += describe_changed(self.computed)
-        self.seed_warning = describe_seeded(generators, self._names, self._sources)
         if initial:
-            self.seed_warning = self.seed_warning or describe_initialized(initial.context.settings.names)
             self.warnings += [CHANGED] if initial.has_changed() else []
 
     def live_calls(self) -> None:
@@ -108,6 +105,11 @@ class CallParcel(Parcel):
         common = self._common
         del self._common
         return common
+
+
+def call_seed(calls: list[Captured], number: int, seed: Seed) -> bytes:
+    """A derived seed differs from call to call by itself, and repeats when the program seeds its generators again."""
+    return calls[0].seed or task_seed(seed, number, b"")
 
 
 def pickled_task(calls: list[Captured], contexts: dict[Context, Pieces], common: CommonData, streams: Streams) -> bytes:

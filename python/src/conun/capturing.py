@@ -9,6 +9,7 @@ from typing import Any
 
 from .chunks import Chunks, ChunkStore
 from .context import ChunkSender, Context, LiveContext, ReferringSender, Scopes
+from .generators import CallSeeds
 from .initializer import Initializer, references_to
 from .modules import imported_sources, own_modules
 from .remote.captured import ObjectId
@@ -30,13 +31,17 @@ MAX_APPENDED_BYTES = 32 * 2**20
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Captured:
-    """generators, task_files, callables: those that the call holds outside its context."""
+    """generators, task_files, callables: those that the call holds outside its context.
+
+    seed: derived from the generators as they were then; None if the executor has a seed.
+    """
 
     context: Context
     chunks: Chunks
     generators: list[Any]
     task_files: set[SentFile]
     callables: set[str]
+    seed: bytes | None
 
 
 class CallSender(ChunkSender):
@@ -69,10 +74,12 @@ class CallSender(ChunkSender):
 class Capturer:
     """Not thread-safe. `edition` counts the reloads of modules: calls of different editions cannot share a job."""
 
-    def __init__(self, initializer: Initializer | None = None, is_native: bool = False) -> None:
+    def __init__(self, initializer: Initializer | None = None, is_native: bool = False, is_seeded: bool = True) -> None:
         self.initializer, self._is_native = initializer, is_native
+        self._seeds = None if is_seeded else CallSeeds()
         # Captured with the first call, which is when a process pool starts its processes.
         self.initial: LiveContext | None = None
+        self.initial_seed: bytes | None = None
         self.edition = 0
         self._initialized: dict[int, ObjectId] = {}
         self._scopes: Scopes = {}
@@ -111,6 +118,7 @@ class Capturer:
             roots = [self.initializer.function, self.initializer.arguments]
             self.initial = self._serialize(roots, self._needs(), ChunkStore(), "The initializer")
             self._initialized = references_to(self.initial)
+            self.initial_seed = self._seeds.next(self.initial.context.generators) if self._seeds else None
         had_hints = self._has_hints
         sender = CallSender(self._needs(), self._store, self._scopes, self._recurring, self._is_root)
         chunks = sender.chunks(*call, what="The call")
@@ -123,7 +131,11 @@ class Capturer:
         if aliases:
             second = ReferringSender(self._needs(), self._store, self._scopes, aliases | sender.numbers)
             chunks, generators = second.chunks(*call, what="The call"), second.generators
-        return Captured(live.context, chunks, generators, sender.task_files, sender.needs.callables)
+        initial = self.initial.context.generators if self.initial else []
+        seed = (
+            self._seeds.next([*live.context.generators, *initial, *generators], is_unchanged) if self._seeds else None
+        )
+        return Captured(live.context, chunks, generators, sender.task_files, sender.needs.callables, seed)
 
     def _find_modules(self) -> None:
         state = len(sys.modules), tuple(sys.path)

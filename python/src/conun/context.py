@@ -27,6 +27,11 @@ class Context:
     sources: list[Source]
     task_files: set[SentFile]
 
+    @property
+    def generators(self) -> list[Any]:
+        """All that its tasks reseed, whether they are sent or not."""
+        return [*self.needs.generators.values(), *self.settings.unsent_generators]
+
 
 class ChunkSender(Sender):
     def __init__(self, needs: Needs, store: ChunkStore, scopes: Scopes) -> None:

@@ -7,6 +7,8 @@ import sys
 import types
 from typing import Any
 
+from .remote.seeding import is_generator
+
 PLAIN = str, bytes, int, float, bool, tuple, types.NoneType, pickle.PickleBuffer
 NAMED = type, types.FunctionType, types.ModuleType
 
@@ -24,6 +26,9 @@ class Hasher(pickle.Pickler):
             return None
         if isinstance(value, NAMED):
             return f"{getattr(value, '__module__', '')} {getattr(value, '__qualname__', value.__name__)}"
+        # Tasks reseed a generator, so its state does not count.
+        if is_generator(value):
+            return type(value).__name__
         if id(value) in self._seen:
             return self._seen[id(value)][0]
         self._seen[id(value)] = len(self._seen), value

@@ -1,73 +1,74 @@
-"""Random generators that tasks would otherwise copy, so that all of them would draw the same numbers."""
+"""Chooses the seeds of tasks. Without `seed=`, each generator of a task follows its counterpart in this process."""
 
 import hashlib
-import linecache
-import random
-import re
+import secrets
 import sys
+from collections.abc import Iterable
 from typing import Any, Literal
 
-from .edits import SCRIPT_SOURCE
-from .modules import Source, own_modules
-from .notebook import notebook_cells
-from .remote.loading import NO_SEED, SEED_BYTES
+from .generator_states import take_state
+from .remote.seeding import NO_SEED, SEED_BYTES, SEPARATE, SOURCE_BYTES, SOURCES
 
-# numpy takes 128 bits from the system for a generator without a seed.
-UNSEEDED_BITS = 96
-# A call that may give numpy a seed of that length: its argument is anything but a short number.
-LONG_SEED = r"\b(default_rng|SeedSequence|PCG64\w*|MT19937|Philox|SFC64)\((?!\s*(\w+=)?(\d{0,20}|None)\s*\))"
-CONSTRUCTORS = {"Random", "RandomState", "default_rng", "Generator"}
+SEED_BITS = 256
+SOURCE_BITS = 8 * SOURCE_BYTES
+# A seed that is derived from generators has this bit, and below it a seed for each source of random numbers.
+DERIVED = 1 << SOURCE_BITS * len(SOURCES)
+# In the order of their sources.
+GLOBAL_GENERATORS = (
+    ("random", "_inst"),
+    ("numpy.random.mtrand", "_rand"),
+    ("sympy.core.random", "rng"),
+    ("torch", "default_generator"),
+)
 
 # With "index", the sandbox is seeded with the task's index, and the package reseeds no generator.
 Seed = int | Literal["index"]
+
+
+def is_derived(seed: Seed) -> bool:
+    return seed != "index" and DERIVED <= seed < 2 * DERIVED
+
+
+def new_system_seed() -> int:
+    return secrets.randbits(SOURCE_BITS)
+
+
+def system_seed(seed: Seed) -> Seed:
+    """The seed of the job, from which the sandbox's `os.urandom` follows."""
+    return int(seed) % 2**SOURCE_BITS if is_derived(seed) else seed
+
+
+def derived_seed(generators: Iterable[Any], system: int) -> int:
+    """generators: those that the function has. Seeding one of them, or a global one, makes its part repeat."""
+    parts = [seed_from([getattr(sys.modules.get(module), name, None)]) for module, name in GLOBAL_GENERATORS]
+    return DERIVED | int.from_bytes(b"".join([*parts, seed_from(generators), system.to_bytes(SOURCE_BYTES)]))
+
+
+def seed_from(generators: Iterable[Any]) -> bytes:
+    states = [take_state(one) for one in generators if one is not None]
+    return hashlib.sha256(b"".join(states)).digest()[:SOURCE_BYTES] if states else secrets.token_bytes(SOURCE_BYTES)
 
 
 def task_seed(seed: Seed, index: int, arguments: bytes) -> bytes:
     """The package derives it, so that the local trial can draw the same numbers as its task."""
     if seed == "index":
         return NO_SEED
+    if is_derived(seed):
+        return SEPARATE + index.to_bytes(8) + (seed - DERIVED).to_bytes(SOURCE_BYTES * len(SOURCES))
     return hashlib.sha256(seed.to_bytes(32) + index.to_bytes(8) + arguments).digest()[:SEED_BYTES]
 
 
-def module_generator(value: object) -> tuple[Any, str] | None:
-    """Where the generator behind `random.random` or `numpy.random.rand` is found, if it is that one."""
-    for module, name in (random, "_inst"), (sys.modules.get("numpy.random.mtrand"), "_rand"):
-        if getattr(module, name, None) is value:
-            return module, name
-    return None
+class CallSeeds:
+    """Derives the seed of each call of an executor when it is submitted."""
 
+    def __init__(self) -> None:
+        self._generators: list[Any] | None = None
+        self._seed = self._index = 0
 
-def describe_seeded(generators: list[Any], names: set[str], modules: list[Source]) -> str | None:
-    """A warning if the requester may count on a seed that tasks replace. names: those in the function's code."""
-    entropies = [getattr(getattr(one, "_seed_seq", None), "entropy", None) for one in generators]
-    are_long = all(isinstance(one, int) and one.bit_length() > UNSEEDED_BITS for one in entropies)
-    if generators and (not are_long or is_in_source(LONG_SEED, modules)):
-        what = "A random generator is created outside the function"
-    elif "random" in names and "seed" not in names and is_in_source(r"\brandom\.seed\([^)]", modules):
-        what = "random.seed is called outside the function"
-    else:
-        return None
-    return seed_warning(what)
-
-
-def describe_initialized(names: set[str]) -> str | None:
-    """names: those in the initializer's code."""
-    is_seeding = names & {*CONSTRUCTORS, "manual_seed"} or {"random", "seed"} <= names
-    return seed_warning("The initializer creates or seeds a random generator") if is_seeding else None
-
-
-def seed_warning(what: str) -> str:
-    return (
-        f"{what}. Each task gets its own stream, so a seed given there has no effect: "
-        "pass seed= to conun.map or the executor for reproducible numbers."
-    )
-
-
-def is_in_source(pattern: str, modules: list[Source]) -> bool:
-    """A generator's state does not tell whether it was seeded, so this reads the script, notebook and their modules."""
-    script = "\n".join([SCRIPT_SOURCE, *notebook_cells()])
-    named = own_modules().keys() & re.findall(r"\w+", script)
-    loaded = [one for name, one in list(sys.modules.items()) if name.partition(".")[0] in named]
-    files = ["".join(linecache.getlines(getattr(one, "__file__", None) or "")) for one in loaded]
-    texts = [script, *files, *[one.content.decode(errors="replace") for one in modules]]
-    return any(re.search(rf"(?m)^[^#\n]*{pattern}", text) for text in texts)
+    def next(self, generators: list[Any], is_unchanged: bool = False) -> bytes:
+        """is_unchanged: none of the requester's code has run since the last call. Reading the states takes long."""
+        if is_unchanged and generators == self._generators:
+            self._index += 1
+        else:
+            self._generators, self._seed, self._index = generators, derived_seed(generators, new_system_seed()), 0
+        return task_seed(self._seed, self._index, b"")

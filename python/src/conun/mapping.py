@@ -100,7 +100,8 @@ def map(
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     progress: False shows nothing but warnings.
     options: further ones of `conun job map`, such as ["--check", "0.1"].
-    seed: makes random numbers reproducible; else each map draws new ones. "index" seeds as the first release did.
+    seed: fixes all random numbers; else they repeat if this process has seeded the generators that the function uses.
+        "index" seeds as the first release did.
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
         warning is not an error. False for none, or a time limit in seconds. A native job instead imports your
@@ -121,12 +122,12 @@ def map(
         flags += ["--budget", con_text(job.budget), "--yes"]
     if return_exceptions:
         flags.append("--allow-failures")
-    parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed, is_native=job.is_native)
+    parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed, job.is_native, job.is_seeded)
     caller = Caller()
     job.warn_of(parcel, caller)
     display = Display(progress, job.flags)
     choices = Choices(flags, ordered, not return_exceptions, display, job.trial_seconds, allow_pickle=allow_pickle)
-    return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, job.seed)
+    return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, parcel.seed)
 
 
 def attach(

@@ -5,7 +5,6 @@ import inspect
 import itertools
 import operator
 import os
-import secrets
 from collections.abc import Sequence
 from decimal import Decimal
 from pathlib import Path
@@ -14,7 +13,7 @@ from typing import Unpack
 from .budget import wei_of
 from .errors import Caller, CannotTravel
 from .flags import request_flags
-from .generators import Seed
+from .generators import SEED_BITS, Seed, is_derived, new_system_seed, system_seed
 from .network_pool import require_network_pool
 from .packages import packages_for
 from .parcel import Parcel
@@ -22,7 +21,6 @@ from .reimport import IMPORT_SECONDS, describe_unsent
 from .request import NEED_POOL, Request
 from .trial import DEFAULT_SECONDS
 
-SEED_BITS = 256
 MAX_TRIAL_SECONDS = 86_400
 # A native result may be as large as the task's disk. Beside a smaller disk, this much is held in memory instead.
 NATIVE_OUTPUT_MIB = 250
@@ -40,11 +38,11 @@ def check_function(function: object, usage: str, is_native: bool) -> None:
 
 def chosen_seed(seed: Seed | None) -> Seed:
     if seed is None:
-        return secrets.randbits(SEED_BITS)
+        return new_system_seed()
     if seed == "index":
         return seed
-    if not 0 <= operator.index(seed) < 2**SEED_BITS:
-        raise ValueError(f'seed must be an integer from 0 to 2**{SEED_BITS} - 1, or "index".')
+    if not 0 <= operator.index(seed) < 2**SEED_BITS and not is_derived(seed):
+        raise ValueError(f'seed must be an integer from 0 to 2**{SEED_BITS} - 1, a map\'s `seed`, or "index".')
     return operator.index(seed)
 
 
@@ -134,7 +132,7 @@ class JobOptions:
         disk = given.get("--disk", "")
         has_small_disk = disk.isdecimal() and int(disk) < NATIVE_OUTPUT_MIB
         limit = [f"--max-output={NATIVE_OUTPUT_MIB}"] if has_small_disk and "--max-output" not in given else []
-        return [*self.flags, *limit, "--seed", str(self.seed), *self.network_flags]
+        return [*self.flags, *limit, "--seed", str(system_seed(self.seed)), *self.network_flags]
 
     def warn_of(self, parcel: Parcel, caller: Caller) -> list[str]:
         warnings = self.warnings_of(parcel)
@@ -152,4 +150,4 @@ class JobOptions:
                 packages.announce()
         if self.import_seconds:
             parcel.warnings.extend(describe_unsent(parcel.computed, parcel.loaded_modules(), self.import_seconds))
-        return list(filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]))
+        return parcel.warnings

@@ -17,7 +17,7 @@ packing = threading.RLock()
 class Packer:
     def __init__(self, options: JobOptions, caller: Caller, initializer: Initializer | None) -> None:
         self.options, self.caller = options, caller
-        self.capturer = Capturer(initializer, options.is_native)
+        self.capturer = Capturer(initializer, options.is_native, options.is_seeded)
         self.generators = Streams()
         # The code of the jobs that have opened a task stream, and so have passed their local trial.
         self.tried: set[Hashable] = set()

@@ -20,7 +20,7 @@ from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
-from .generators import Seed, describe_seeded, task_seed
+from .generators import Seed, derived_seed, task_seed
 from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings, describe_warning_filters
 from .local_paths import describe_local_paths
@@ -28,7 +28,8 @@ from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
 from .native_script import header_models, native_script
 from .packages import Selection, project
-from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
+from .remote.loading import FUNCTION, HELPERS
+from .remote.seeding import is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
 from .surroundings import describe_file_times, describe_local_time, describe_processors, describe_searched, texts_in
@@ -62,7 +63,9 @@ class Parcel:
         files: Path | None = None,
         seed: Seed = 0,
         is_native: bool = False,
+        is_seeded: bool = True,
     ) -> None:
+        """is_seeded: False if the tasks' generators follow those of this process. `seed` then serves the rest."""
         self._is_native = is_native
         self.function, self.files, self._modules = function, files, own_modules()
         needs = self._needs = Needs({"__main__", *self._modules}, is_native=is_native)
@@ -82,9 +85,9 @@ class Parcel:
         self._function = sender.pickled(self.generators, "A random generator")
         self._sources = self._imported()
         self._common_files = sender.task_files
-        self._complete([task_seed(seed, index, one) for index, one in enumerate(pickles)], pickles, [settings])
-        # For maps without `seed=`.
-        self.seed_warning = describe_seeded(self.generators, self._names, self._sources)
+        self.settings = settings.changed
+        self.seed = seed if is_seeded else derived_seed([*self.generators, *settings.unsent_generators], int(seed))
+        self._complete([task_seed(self.seed, index, one) for index, one in enumerate(pickles)], pickles, [settings])
 
     def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
@@ -95,6 +98,7 @@ class Parcel:
         is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         self._is_inline = is_small and not self.keeps_process
         self.inputs = [self.input_of(seed, one) for seed, one in zip(seeds, pickles, strict=True)]
+        self._first_inputs = list(zip(seeds, pickles[:TRIAL_INPUTS], strict=False))
         self.decoder = Decoder(needs.own, needs.classes)
         self.defaults = [default for one in settings[: TRIAL_INPUTS + 1] for default in one.defaults]
         self.unverified = list(dict.fromkeys(label for one in settings for label in one.unverified))
@@ -143,10 +147,9 @@ class Parcel:
         is_same = self._function.startswith(Sender(self._needs).pickled(self._first_pickled, "The function"))
         return [call for call, _, _ in self._kept.values()] if is_same else None
 
-    def trial_pickles(self) -> tuple[bytes, list[bytes]]:
-        """The function and the first inputs, as tasks get them."""
-        start = SEED_BYTES + (len(self._function) if self._is_inline else 0)
-        return self._function, [one[start:] for one in self.inputs[:TRIAL_INPUTS]]
+    def trial_pickles(self) -> tuple[bytes, list[tuple[bytes, bytes]]]:
+        """The function, and the seeds and arguments of the first inputs, as tasks get them."""
+        return self._function, self._first_inputs
 
     def imports(self) -> dict[str, Need]:
         return third_party_imports(self._needs.imports, self._sources, self._needs.own)

@@ -25,12 +25,11 @@ from .classes import annotations_of, portable, sent_name
 from .edits import SourceChanged, nested
 from .errors import NO_SHARED_MEMORY, CannotTravel
 from .functions import definition_of, imports_in, text_of
-from .generators import module_generator
 from .local_paths import local_paths_in
 from .remote import making, restoring
 from .remote.code import compiled
-from .remote.loading import is_generator
 from .remote.objects import attributes_of, is_plain_own, library_parts, package_of
+from .remote.seeding import is_generator, module_generator
 from .task_file import File, SentFile
 
 READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}

@@ -12,8 +12,8 @@ from cloudpickle.cloudpickle import _extract_code_globals, _should_pickle_by_ref
 
 from .chunks import ChunkFile, ChunkStore
 from .classes import is_generated
-from .remote.loading import is_generator
 from .remote.objects import package_of
+from .remote.seeding import is_generator
 from .sending import plainly
 
 

@@ -17,7 +17,8 @@ import cloudpickle
 from .outline import outline
 from .parcel import Call, Parcel
 from .remote import restoring
-from .remote.loading import HELPERS, SEED_BYTES, forget_classes, load_arguments, load_common, seed_generators
+from .remote.loading import HELPERS, forget_classes, load_arguments, load_common
+from .remote.seeding import read_seeds, seed_generators
 
 SHOWN_CHARACTERS = 400
 CLOCKS = "time", "time_ns", "monotonic", "perf_counter", "process_time"
@@ -71,13 +72,16 @@ def run_child(parcel: Parcel, seconds: float, reports: IO[bytes]) -> NoReturn:
 
 def seeded_calls(parcel: Parcel) -> Iterator[tuple[Any, Call]]:
     """Prefers the requester's own objects, which also show what serializing has changed."""
-    seeds = (one[:SEED_BYTES] for one in parcel.inputs)
+    function, inputs = parcel.trial_pickles()
+    seeds = [read_seeds(io.BytesIO(header)) for header, _ in inputs]
     if calls := parcel.live_calls():
+        for apply, *setting in parcel.settings:
+            if apply is restoring.reseed_within:
+                apply(*setting)
         for call, seed in zip(calls, seeds, strict=False):
             seed_generators(seed, parcel.generators)
             yield parcel.function, call
         return
-    function, pickles = parcel.trial_pickles()
     sys.modules[HELPERS] = cloudpickle.cloudpickle
     forget_classes()
     restoring.own_modules = parcel.decoder.own
@@ -85,7 +89,7 @@ def seeded_calls(parcel: Parcel) -> Iterator[tuple[Any, Call]]:
         apply(*setting)
     restoring.keep(set())
     common = load_common(io.BytesIO(function))
-    for pickled, seed in zip(pickles, seeds, strict=False):
+    for (_, pickled), seed in zip(inputs, seeds, strict=True):
         yield load_arguments(common, seed, io.BytesIO(pickled))
 
 

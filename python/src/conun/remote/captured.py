@@ -6,7 +6,8 @@ from typing import Any
 
 from . import restoring
 from .changes import observer
-from .loading import Loader, Unpickler, forget_classes, seed_generator, seed_generators
+from .loading import Loader, Unpickler, forget_classes
+from .seeding import OWN, Seeds, seed_generator, seed_generators
 
 # A pickle, as its own bytes and ranges of the job's common data.
 Pieces = list[bytes | tuple[int, int]]
@@ -48,15 +49,15 @@ class Runner(Loader):
         if self._usual:
             self._enter(self._usual)
 
-    def load(self, seed: bytes, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
-        function, arguments, named = self._load_call(seed, *calls[0])
-        seed_generators(seed, [])
+    def load(self, seeds: Seeds, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
+        function, arguments, named = self._load_call(seeds[OWN], *calls[0])
+        seed_generators(seeds, [])
 
         # If there are several calls, each returns a list.
         def run() -> Any:
             result = observer.call(function, arguments, named)
             for number, call in enumerate(calls[1:]):
-                later, its_arguments, its_named = self._load_call(seed + number.to_bytes(4), *call)
+                later, its_arguments, its_named = self._load_call(seeds[OWN] + number.to_bytes(4), *call)
                 result += observer.call(later, its_arguments, its_named)
             return result
 

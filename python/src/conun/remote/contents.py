@@ -9,8 +9,8 @@ import sys
 import types
 from typing import Any
 
-from .loading import is_generator
 from .objects import SENT_NAME, attributes_of, package_of
+from .seeding import is_generator
 
 MAX_PARTS, MAX_ITEMS, MAX_ELEMENTS = 64, 2**10, 2**16
 SCALARS = {bool, int, float, complex, str, bytes, types.NoneType}

@@ -4,6 +4,7 @@ import contextlib
 import functools
 import gc
 import importlib
+import io
 import itertools
 import sys
 import types
@@ -13,7 +14,7 @@ from typing import Any
 from . import restoring
 from .captured import Pieces, Runner, Sent
 from .changes import observer
-from .loading import is_generator, seed_generator, seed_generators
+from .seeding import OWN, SYSTEM, TORCH, Seeds, is_generator, read_seeds, seed_generator, seed_generators
 from .task import own_names
 
 # Larger containers hold data, and are not searched for random generators.
@@ -30,13 +31,13 @@ class InitializedRunner(Runner):
 
     def __init__(self, common: bytes, initializer: Pieces, seed: bytes, _nonce: bytes) -> None:
         super().__init__(common, None)
-        self._initializer, self._seed = initializer, seed
+        self._initializer, self._seeds = initializer, read_seeds(io.BytesIO(seed))
         self._has_run = False
         self._error: BaseException | None = None
         # The global variables of its functions, with the names that they had when it returned.
         self._scopes: list[tuple[dict[str, Any], list[str]]] = []
 
-    def load(self, seed: bytes, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
+    def load(self, seeds: Seeds, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
         if not self._has_run:
             self._has_run = True
             try:
@@ -48,17 +49,19 @@ class InitializedRunner(Runner):
         # An earlier task may have changed its context, of which its arguments can be a part.
         self._context = None
         for stream, one in enumerate(self._own_generators):
-            seed_generator(one, seed + b"initializer", stream)
-        return super().load(seed, calls)
+            source = OWN if id(one) in self._sent_generators else SYSTEM
+            seed_generator(one, seeds[source] + b"initializer", stream)
+        return super().load(seeds, calls)
 
     def _initialize(self) -> None:
         observer.has_variables = False
         self._enter(self._initializer)
         self._objects = self._memo()
         function, arguments = self._roots
-        seed_generators(self._seed, self._generators)
+        self._sent_generators = set(map(id, self._generators))
+        seed_generators(self._seeds, self._generators)
         if torch := sys.modules.get("torch"):
-            torch.manual_seed(int.from_bytes(self._seed[:7]))
+            torch.manual_seed(int.from_bytes(self._seeds[TORCH][:7]))
         own = restoring.own_modules or own_names()
         before = self._before = module_variables(own)
         function(*arguments)
@@ -111,8 +114,7 @@ def generators_in(values: list[Any], own: set[str]) -> list[Any]:
         if id(value) not in seen:
             seen[id(value)] = value
             values.extend(children_of(value, own))
-    of_torch = getattr(sys.modules.get("torch"), "Generator", None)
-    return [one for one in seen.values() if is_generator(one) or type(one) is of_torch]
+    return [one for one in seen.values() if is_generator(one)]
 
 
 def children_of(value: Any, own: set[str]) -> Iterable[Any]:

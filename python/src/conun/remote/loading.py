@@ -9,12 +9,9 @@ import sys
 from collections.abc import Callable
 from typing import IO, Any
 
+from .seeding import NO_SEED, SEED_BYTES, Seeds, read_seeds, seed_generators
+
 FUNCTION = "conun-function.pickle"
-# An input is a seed of this length, the function if its file is empty, and the pickled arguments.
-SEED_BYTES = 16
-NO_SEED = bytes(SEED_BYTES)
-# The random streams of numpy and sympy come before those of the requester's generators.
-LIBRARY_STREAMS = 2
 # The program's excerpt of cloudpickle. Under its own name, it would hide the installed package.
 HELPERS = "conun.remote.cloudpickle_excerpt"
 
@@ -43,7 +40,7 @@ class Loader(abc.ABC):
     def preload(self) -> None: ...
 
     @abc.abstractmethod
-    def load(self, seed: bytes, calls: tuple[Any, ...]) -> tuple[Any, tuple[Any, ...]]: ...
+    def load(self, seeds: Seeds, calls: tuple[Any, ...]) -> tuple[Any, tuple[Any, ...]]: ...
 
 
 def preload(script: str) -> None:
@@ -56,23 +53,23 @@ def preload(script: str) -> None:
 
 
 def load_call(script: str) -> tuple[Any, tuple[Any, ...]]:
-    """Reads the task's input, and seeds the random generators."""
+    """Reads the task's input: its seeds, the function if its file is empty, and the pickled arguments."""
     global _preloaded
     stdin = sys.stdin.buffer
-    seed = stdin.read(SEED_BYTES)
+    seeds = read_seeds(stdin)
     # A run that resumes from /checkpoint must not draw the numbers of the earlier runs again.
-    if seed != NO_SEED and (resumed := os.environ.get("CONUN_RESUME_SEED")):
-        seed = random.Random(resumed).randbytes(SEED_BYTES)
+    if NO_SEED not in seeds and (resumed := os.environ.get("CONUN_RESUME_SEED")):
+        seeds = [random.Random(resumed).randbytes(SEED_BYTES) for _ in seeds]
     _preloaded = _preloaded or load_file(script)
-    return load_arguments(_preloaded or load_common(stdin), seed, stdin)
+    return load_arguments(_preloaded or load_common(stdin), seeds, stdin)
 
 
-def load_arguments(common: Common, seed: bytes, file: IO[bytes]) -> tuple[Any, tuple[Any, ...]]:
+def load_arguments(common: Common, seeds: Seeds, file: IO[bytes]) -> tuple[Any, tuple[Any, ...]]:
     function, shared, generators = common
     arguments = Unpickler(file, shared.__getitem__).load()
     if isinstance(function, Loader):
-        return function.load(seed, arguments)
-    seed_generators(seed, generators)
+        return function.load(seeds, arguments)
+    seed_generators(seeds, generators)
     return function, arguments
 
 
@@ -92,31 +89,3 @@ def load_common(file: IO[bytes]) -> Common:
 def forget_classes() -> None:
     """cloudpickle would fill a class that it knows a second time, instead of making a new one."""
     getattr(sys.modules.get(HELPERS), "_DYNAMIC_CLASS_TRACKER_BY_ID", {}).clear()
-
-
-def seed_generators(seed: bytes, generators: list[Any]) -> None:
-    """Gives each generator a stream of its own."""
-    if seed == NO_SEED:
-        return
-    random.seed(seed)
-    sympy = getattr(sys.modules.get("sympy.core.random"), "rng", None)
-    for stream, one in enumerate([sys.modules.get("numpy.random"), sympy, *generators], -LIBRARY_STREAMS):
-        seed_generator(one, seed, stream)
-
-
-def seed_generator(generator: Any, seed: bytes, stream: int) -> None:
-    key = seed + (LIBRARY_STREAMS + stream).to_bytes(4)
-    if isinstance(generator, random.Random):
-        generator.seed(key)
-    elif hasattr(generator, "manual_seed"):  # of torch
-        generator.manual_seed(random.Random(key).getrandbits(63))
-    elif hasattr(generator, "set_state"):  # numpy.random, or a RandomState
-        generator.seed(list(key))
-    elif generator is not None:  # a BitGenerator
-        generator.__init__(list(key))
-
-
-def is_generator(value: object) -> bool:
-    """numpy's Generator keeps its state in a BitGenerator."""
-    numpy = sys.modules.get("numpy.random")
-    return isinstance(value, (random.Random, numpy.RandomState, numpy.BitGenerator) if numpy else random.Random)

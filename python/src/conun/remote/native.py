@@ -4,7 +4,6 @@ import contextlib
 import functools
 import importlib
 import os
-import random
 import sys
 from collections.abc import Iterator
 
@@ -57,7 +56,7 @@ def main(script: str) -> None:
         messages.add("notice", notice)
     try:
         with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout), Journal():
-            task.main(script, seed_torch, Descriptors)
+            task.main(script, Descriptors)
     except SystemExit as ending:
         # Python's exit takes longer than a short task, and is needed only to complete its files and end its pools.
         if not ending.code and os.getppid() == _setup_process and not has_files() and not has_children():
@@ -78,11 +77,3 @@ def has_children() -> bool:
     except ChildProcessError:
         return False
     return True
-
-
-def seed_torch() -> None:
-    """Spot checks need the same random numbers again. The script has already imported what the function needs."""
-    if torch := sys.modules.get("torch"):
-        state = random.getstate()
-        torch.manual_seed(random.getrandbits(63))
-        random.setstate(state)

@@ -1,10 +1,14 @@
 """Gives the requester's modules, which a task imports afresh, the state that they have in the requester's process."""
 
 import functools
+import gc
+import random
 import sys
+import types
 from collections.abc import Callable
 from typing import Any
 
+from .seeding import imported_generators, is_generator, module_generator
 from .task import own_names
 
 # A module, and a variable of it.
@@ -59,6 +63,24 @@ def assign(holder: Any, name: str, value: Any, places: list[Place]) -> None:
     elif not name.startswith("__"):  # the default arguments of a function stay
         _undoing.append(lambda: delattr(holder, name))
     setattr(holder, name, value)
+
+
+def reseed_within(holder: Any, name: str) -> None:
+    """For a variable that is not sent. Its generators would give every task the same numbers."""
+    save_content(imported_generators)
+    seen: set[int] = set()
+    waiting = [getattr(holder, name)]
+    while waiting:
+        value = waiting.pop()
+        if id(value) in seen or isinstance(value, (type, types.ModuleType, random.SystemRandom)):
+            continue
+        seen.add(id(value))
+        if isinstance(value, types.FunctionType):
+            waiting += value.__closure__, value.__defaults__, value.__kwdefaults__
+        elif not is_generator(value):
+            waiting += gc.get_referents(value)
+        elif not module_generator(value):
+            imported_generators.append(value)
 
 
 def save_content(container: Any) -> None:

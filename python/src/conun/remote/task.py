@@ -79,7 +79,7 @@ def prepare_process() -> None:
         capture_records()
 
 
-def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
+def main(script: str, redirect: Any = None) -> None:
     """redirect: captures further output, until its result is closed."""
     stdout = sys.stdout
     value = words = None
@@ -90,8 +90,6 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
     capturing.start()
     try:
         function, arguments = load_call(script)
-        if on_seeded:
-            on_seeded()
         own = own_names()
         # In the sandbox, the comparison would count against a step limit that the user may have set.
         if redirect:
