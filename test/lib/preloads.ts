@@ -7,9 +7,12 @@ import os from "node:os";
 os.setPriority = () => {};
 syncBuiltinESMExports();`;
 
+/** geth has the real time, and refuses a validator's token unless its `iat` claim has that too. */
 const shiftedClock = (offsetMs: number): string => `
 const { now } = Date;
-Date.now = () => now() + ${offsetMs};`;
+Date.now = () => now() + ${offsetMs};
+const { stringify } = JSON;
+JSON.stringify = (value, ...more) => stringify(value?.iat ? { iat: Math.floor(now() / 1000) } : value, ...more);`;
 
 /**
  * The environment of a command whose tasks run at the usual priority.

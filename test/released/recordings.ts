@@ -13,14 +13,15 @@ export const DATA_FILES = {
   images: ["images.json", "images.br"],
   closed: ["closed.json", "closed.br", "closed-user.br"],
   lab: ["lab.json", "lab.br"],
+  trustedLab: ["trusted-lab.json", "trusted-lab.br"],
   market: [...MARKET, "second.br", "node.br"].map((file) => `market/${file}`),
 } as const;
 
 export type DataKind = keyof typeof DATA_FILES;
 
 interface Recordings {
-  /** What `COMMIT.tar.gz` holds besides the packages' exports and types. */
-  readonly interfaces: readonly (keyof typeof OFFERS)[];
+  /** What `COMMIT.tar.gz` holds besides the packages' exports and types. Without this list, there is no such file. */
+  readonly interfaces?: readonly (keyof typeof OFFERS)[];
   readonly data: readonly DataKind[];
 }
 
@@ -39,4 +40,10 @@ export const RECORDINGS: Readonly<Record<string, Recordings>> = {
     data: ["work", "pool", "images", "closed"],
   },
   "3ef99048": { interfaces: [...CORE, "http", "python"], data: ["lab", "market"] },
+  c5925a5d: { data: ["lab", "trustedLab", "market"] },
 };
+
+/** The releases whose interfaces are recorded, each with the list of those. */
+export const INTERFACES = Object.entries(RECORDINGS).flatMap(([name, { interfaces }]) =>
+  interfaces === undefined ? [] : [{ name, interfaces }],
+);

@@ -11,6 +11,7 @@ import { recordLab } from "./lab.ts";
 import { recordPayments } from "./payments.ts";
 import { recordPool } from "./pool.ts";
 import { recordSidecars } from "./sidecars.ts";
+import { recordTrustedLab } from "./trusted-lab.ts";
 import { recordValidator } from "./validator.ts";
 import { recordEvidence, recordWork } from "./work.ts";
 
@@ -24,6 +25,7 @@ const RECORDERS: Readonly<Record<DataKind, (release: Release, folder: string, ou
   images: recordImages,
   closed: recordClosed,
   lab: recordLab,
+  trustedLab: recordTrustedLab,
   market: recordBusyMarket,
 };
 const [checkout, ...chosen] = process.argv.slice(2);

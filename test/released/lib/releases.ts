@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { at } from "../../../scripts/lib/workspace.ts";
 import type { OFFERS, Offer } from "../../../scripts/released/offer.ts";
 import { RECORD_ENDING, readRecord } from "../../../scripts/released/record.ts";
-import { RECORDINGS } from "../recordings.ts";
+import { INTERFACES } from "../recordings.ts";
 
 const FOLDER = at("test", "released");
 
@@ -20,9 +20,9 @@ export interface Release {
   readonly types: (folder: string) => string;
 }
 
-/** All releases. Throws if one has no record. */
+/** The releases whose interfaces are recorded. Throws if a record is missing. */
 export const RELEASES: readonly Release[] = await Promise.all(
-  Object.entries(RECORDINGS).map(async ([name, { interfaces }]) => {
+  INTERFACES.map(async ({ name, interfaces }) => {
     const record = await readRecord(join(FOLDER, name + RECORD_ENDING));
     const read = (part: string): string => {
       const text = record.get(part);
