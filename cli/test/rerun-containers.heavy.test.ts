@@ -56,6 +56,19 @@ describe("a container map that is repeated into its results folder", function ()
     expect(await map(...command)).to.include({ posted: false, reused: 1 });
   });
 
+  it("repeats a pipeline that has read a mount only on request", async () => {
+    const step = `[[step]]\nimage = '${image}'\nmount = ["share"]\ncommand = ["cat", "/mnt/share/data"]\n`;
+    await writeFile(path("pipeline.toml"), `lines = "line"\nout = "piped"\n${step}`);
+    await writeFile(path("line"), "1\n");
+    await writeFile(path("share/data"), "first");
+    const command = "conun pipeline run pipeline.toml --check 0 --yes";
+    await user.run(command);
+    await writeFile(path("share/data"), "second");
+    expect(await user.refused(command)).to.include("its mounted data may have changed");
+    await user.run(`${command} --reuse-mounted`);
+    expect(await read("piped/0.out")).to.equal("first");
+  });
+
   it("reuses what was read from a mount only on request", async () => {
     const options = "--lines one --mount share --check 0 --out mounted";
     const script = "cat /mnt/share/data";

@@ -19,7 +19,8 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
       "maximum cost of all steps together, in CON, or thread-hours such as 50h (default: the file's budget, or 5 CON)",
       compute,
     )
-    .option("--out <folder>", "folder for the results (default: as in the file)");
+    .option("--out <folder>", "folder for the results (default: as in the file)")
+    .option("--reuse-mounted", "keep the earlier results of steps that read mounted data, which may have changed");
   addConfidenceOption(addCheckOptions(run)).action(
     act(async () => survivingOutages((await import("./run.ts")).runCommand)),
   );

@@ -41,7 +41,7 @@ const DEFAULT_BUDGET = con("5");
 export async function runCommand(
   context: Context,
   path: string,
-  given: Checking & { readonly budget?: bigint; readonly out?: string },
+  given: Checking & { readonly budget?: bigint; readonly out?: string; readonly reuseMounted?: boolean },
 ): Promise<void> {
   const { out } = context;
   using stop = await watchForStop(path);
@@ -69,7 +69,7 @@ export async function runCommand(
     }
     const loaded = await pipeline.load(conun);
     const key = await pipeline.findKey(conun, loaded);
-    await warnOfMounts(context, conun, loaded, key);
+    if (!given.reuseMounted) await refuseMountedResults(context, conun, loaded, key);
     if (context.dryRun) {
       const check = { share: given.check, confidence: given.confidence };
       await (await pipelines()).planPipeline(conun, loaded, { budget, key, check, signal: context.signal });
@@ -115,16 +115,20 @@ export async function runCommand(
   }
 }
 
-/** No key covers the data on workers. */
-async function warnOfMounts(context: Context, conun: Conun, steps: readonly LoadedStep[], key: string): Promise<void> {
+/** No key covers the data on workers, so only the user knows whether a step's earlier results still hold. */
+async function refuseMountedResults(
+  context: Context,
+  conun: Conun,
+  steps: readonly LoadedStep[],
+  key: string,
+): Promise<void> {
   if (steps.every(({ program }) => program.traits.mounts === undefined)) return;
   const jobs = await conun.pipelineJobs(steps, { key, signal: context.signal });
-  for (const [place, { program }] of steps.entries()) {
-    if (program.traits.mounts === undefined || jobs[place]?.length === 0) continue;
-    context.out.note(
-      `warning: step ${place + 1} keeps its earlier results; if its mounted data has changed, set a new \`key\``,
-    );
-  }
+  const place = steps.findIndex(({ program }, at) => program.traits.mounts !== undefined && jobs[at]?.length !== 0);
+  if (place < 0) return;
+  throw cliError("USAGE", `Step ${place + 1} has run before, and its mounted data may have changed since.`, {
+    hint: "If the data is unchanged, add --reuse-mounted to continue. Otherwise set a new `key` in the pipeline's file.",
+  });
 }
 
 interface Ended {
