@@ -106,7 +106,7 @@ describeWithEngines("keeping a network of two members", () => {
     }
     const link = { type: "symlink", linkname: at("outside") };
     expect(await restore("conun-backup.v1", "keys.json", link)).to.contain("which no backup does");
-    expect(await restore("conun-backup.v2", "keys.json")).to.contain("needs a newer conun");
+    expect(await restore("conun-backup.v3", "keys.json")).to.contain("needs a newer conun");
     expect(await restore("readme", "keys.json")).to.contain("is neither");
     expect([at("odd"), at("outside")].filter(existsSync)).to.deep.equal([]);
   });

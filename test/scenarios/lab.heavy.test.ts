@@ -9,6 +9,7 @@ import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { PageMachine } from "../../worker-node/test/lib/page-process.ts";
 import { type Computer, documentedCommand, type Lab, startLab } from "../lib/lab.ts";
+import { backUp, restoreOnEmptyDisk } from "../lib/lab-backup.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
 import { type Examples, expectShown, stepOf } from "../lib/shown.ts";
@@ -286,5 +287,15 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await lab.server.run(`conun pool remove lab ${machine}`);
     await worker.ended;
     expect(worker.log).to.contain("INVITATION_REFUSED");
+  });
+
+  it("is restored from its default backup onto an empty disk, with the first job's results", async () => {
+    const job = [...(await laptop.run("conun job list")).out.matchAll(/^0x\w+(?= .* done )/gm)].at(-1)[0];
+    await backUp(lab);
+    const { server, admit } = await restoreOnEmptyDisk(lab);
+    await server.run(`${admit} --yes`);
+    await laptop.run(`conun job get ${job} --out restored --early`);
+    const file = readdirSync(join(laptop.folder, "restored")).find((name) => name.startsWith("cat"));
+    expect(readFileSync(join(laptop.folder, "restored", file), "utf8").trim()).to.equal("4");
   });
 });

@@ -7,6 +7,7 @@ import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
+import { Admission } from "./admission.ts";
 import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
 import { dayOf, periodOf, startOf } from "./periods.ts";
 import { type Ask, readLedger } from "./read-ledger.ts";
@@ -47,6 +48,7 @@ const EXCHANGE_MS = 3_000;
 /** Who may use this validator, and what each user has used. */
 export class Access {
   readonly ledger: Ledger;
+  readonly admission: Admission;
   readonly uploads: Uploads;
   readonly time: TimeUsage;
   readonly ask: Ask;
@@ -70,6 +72,7 @@ export class Access {
     this.now = options.now ?? Date.now;
     this.deployment = options.folder.genesis.deployment;
     this.ledger = new Ledger(options.folder);
+    this.admission = new Admission(options.folder);
     this.uploads = new Uploads(options.folder, this.#self);
     this.time = new TimeUsage(options.folder, this.ledger, this.ask);
     this.#savedAt = this.ledger.state.next;
@@ -86,6 +89,7 @@ export class Access {
       if (newest === undefined) return false;
       this.deployment = newest.deployment;
       const isChanged = await readLedger(this.ledger, this.ask, newest.deployment, newest.head);
+      this.admission.noteSecrets(this.ledger.state.hashes.keys());
       this.wasRead = true;
       const { next } = this.ledger.state;
       if ((this.#notePeers() && this.isClosed) || isChanged || next - this.#savedAt >= LIMITS.logBlocks) {
@@ -124,7 +128,9 @@ export class Access {
   /** Whether a CometBFT node may be connected, and thereby read the chain. */
   admitsPeer(id: string): boolean {
     const { closed, peers, next, users } = this.ledger.state;
-    if (!closed || this.#peerIds().includes(id)) return true;
+    if (this.#peerIds().includes(id)) return true;
+    if (this.admission.isPending) return false;
+    if (!closed) return true;
     const last = peers.get(id);
     if (last === null || (last !== undefined && next <= last + PEER_GRACE_BLOCKS)) return true;
     return [...users.values()].some((user) => user.follower === id && stateOf(user, this.now()) === "active");

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import { abortable } from "@conun/sdk/internal";
+import { AWAITS_ADMISSION, abortable } from "@conun/sdk/internal";
 import { DECISIONS_PATH, DIRECTORY_PATH } from "@conun/sdk/internal/pools";
 import { ACCESS_HEADER, ACCESS_REFUSALS, USAGE_PATH } from "@conun/sdk/protocol";
 import { CODES } from "../gateway/calls.ts";
@@ -19,6 +19,7 @@ const RECOVERY_POINTS = 100;
 /** How long a report waits for the count of thread-hours. */
 const COUNTING_MS = 5_000;
 const SWEEP_MS = 1_000;
+const CATCHES_UP = "this validator is temporarily unavailable: it catches up with the chain";
 const HINT = "Ask the network's administrator for an invitation.";
 
 /** Moves an invitation from the start of a request's path into its `authorization` header. */
@@ -63,7 +64,7 @@ export class Gate {
     const standing = await this.judge(request, response, path, usage);
     const isStorage = path.startsWith("/storage/");
     if (standing === undefined) {
-      const message = "this validator is temporarily unavailable: it catches up with the chain";
+      const message = this.#access.admission.isPending ? AWAITS_ADMISSION : CATCHES_UP;
       if (isStorage) refuseStorage(response, 503, { code: "STORAGE_UNREACHABLE", message });
       else refuse(response, 503, CODES.down, message);
     } else if (standing.refusal !== undefined) {
@@ -79,7 +80,7 @@ export class Gate {
   /**
    * Judges a request, and watches its connection from then on. Open networks admit everybody, without quotas.
    *
-   * @returns Undefined while this validator cannot tell.
+   * @returns Undefined while this validator cannot tell, or its administrator has yet to decide.
    */
   async judge(request: IncomingMessage, connection: Duplex | ServerResponse, path: string, usage: Usage) {
     const access = this.#access;
@@ -92,6 +93,7 @@ export class Gate {
     // An invitation may be in a block that was not read yet.
     if (mayBeStale || (first.refusal === "unknown" && isNeeded())) await access.sync().catch(() => false);
     if (mayBeStale && !access.wasRead) return undefined;
+    if (this.#keepsWaiting(credential)) return undefined;
     if (!connection.closed) this.#open.set(connection, credential);
     connection.once("close", () => this.#open.delete(connection));
     const standing: Standing = isNeeded() ? access.standingOf(credential) : {};
@@ -100,6 +102,13 @@ export class Gate {
 
   stop(): void {
     clearInterval(this.#sweeping);
+  }
+
+  #keepsWaiting(credential: Credential): boolean {
+    const access = this.#access;
+    if (!access.admission.isPending) return false;
+    const { isValidator, user } = access.standingOf(credential);
+    return !isValidator && access.admission.keepsWaiting(user && credential.hash);
   }
 
   #sweep(): void {

@@ -1,6 +1,7 @@
-import { constants, existsSync } from "node:fs";
-import { copyFile, link, mkdir, readdir, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
+import { copyInto, linkInto } from "./files.ts";
 
 /** Where in a member's folder the engines keep the chain. No key is there, and nothing of what the member has signed last. */
 export const CHAIN_FOLDERS = [
@@ -20,7 +21,7 @@ export async function removeChain(path: string): Promise<void> {
 }
 
 /** The files of the chain in a folder, by their paths from there. */
-export async function chainFiles(path: string): Promise<string[]> {
+async function chainFiles(path: string): Promise<string[]> {
   const there = CHAIN_FOLDERS.map((name) => join(path, name)).filter((folder) => existsSync(folder));
   const entries = await Promise.all(there.map((folder) => readdir(folder, { recursive: true, withFileTypes: true })));
   const files = entries.flat().filter((entry) => entry.isFile());
@@ -38,8 +39,7 @@ export async function copyChain(from: string, to: string): Promise<void> {
   const files = new Set(await chainFiles(from));
   for (const file of files) {
     const [source, target] = [join(from, file), join(to, file)];
-    const copy = () => copyFile(source, target, constants.COPYFILE_FICLONE);
     await mkdir(dirname(target), { recursive: true });
-    await (isFinal(file, files) ? link(source, target).catch(copy) : copy());
+    await (isFinal(file, files) ? linkInto(source, target) : copyInto(source, target));
   }
 }

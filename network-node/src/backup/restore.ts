@@ -2,13 +2,20 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { writePrivate } from "@conun/sdk/internal/node";
+import { LEDGER_FILE } from "../access/ledger.ts";
+import { TIME_USAGE_FILE } from "../access/time-usage.ts";
 import { networkError } from "../errors.ts";
 import { dataPath, type MemberFolder, openFolder } from "../folder/folder.ts";
 import { requirePorts } from "../member/ports.ts";
-import { networkIdOf, unpack } from "./archive.ts";
+import { isSoleValidator } from "../member/roster.ts";
+import { UPGRADES_FILE } from "../member/upgrades.ts";
+import { type Label, networkIdOf, unpack } from "./archive.ts";
 import { CHAIN_FOLDERS, hasChain, removeChain } from "./chain-files.ts";
 import { UNCONFIRMED } from "./confirm.ts";
-import { RESTORED } from "./sign-once.ts";
+import { RESTORED, requireOwnChain } from "./sign-once.ts";
+
+/** These files may tell of blocks that a snapshot lacks, and that a sole validator never gets back. */
+const READ_FROM_CHAIN = [LEDGER_FILE, TIME_USAGE_FILE, UPGRADES_FILE];
 
 async function inScratch<T>(parent: string, use: (scratch: string) => Promise<T>): Promise<T> {
   await mkdir(parent, { recursive: true });
@@ -21,7 +28,14 @@ async function requireEmpty(path: string): Promise<void> {
   throw networkError("ARCHIVE_IN_THE_WAY", `${path} is there already, and not empty.`);
 }
 
-/** Makes a member's folder of a backup. @param path Called as the member is, if left out. */
+const markRestored = (path: string, { writtenAt }: Label): Promise<void> =>
+  writePrivate(join(path, RESTORED), writtenAt?.toISOString() ?? "", true);
+
+/**
+ * Makes a member's folder of a backup. If that folder cannot start, it stays for the sake of its keys, and the reason is thrown.
+ *
+ * @param path Called as the member is, if left out.
+ */
 export async function restoreBackup(
   file: string,
   path: string | undefined,
@@ -29,13 +43,15 @@ export async function restoreBackup(
 ): Promise<MemberFolder> {
   if (path !== undefined) await requireEmpty(path);
   return inScratch(path === undefined ? "." : dirname(resolve(path)), async (scratch) => {
-    await unpack(file, "backup", scratch, signal);
+    const label = await unpack(file, "backup", scratch, signal);
     const { settings } = await openFolder(scratch);
     const target = resolve(path ?? settings.name);
     await requireEmpty(target);
-    await writePrivate(join(scratch, RESTORED), "", true);
+    await markRestored(scratch, label);
     await rename(scratch, target);
-    return openFolder(target);
+    const folder = await openFolder(target);
+    await requireOwnChain(folder);
+    return folder;
   });
 }
 
@@ -44,12 +60,15 @@ export async function restoreSnapshot(file: string, folder: MemberFolder, signal
   const { path, settings, genesis } = folder;
   await requirePorts(settings);
   await inScratch(dataPath(folder), async (scratch) => {
-    const id = await unpack(file, "snapshot", scratch, signal);
-    if (id !== networkIdOf(genesis) || !hasChain(scratch)) {
+    const label = await unpack(file, "snapshot", scratch, signal);
+    if (label.networkId !== networkIdOf(genesis) || !hasChain(scratch)) {
       throw networkError("ARCHIVE_INVALID", `${file} does not hold the chain of this network, "${genesis.name}".`);
     }
     await requirePorts(settings);
-    await writePrivate(join(path, UNCONFIRMED), "", true);
+    if (isSoleValidator(folder)) {
+      await markRestored(path, label);
+      for (const name of READ_FROM_CHAIN) await rm(dataPath(folder, name), { force: true });
+    } else await writePrivate(join(path, UNCONFIRMED), "", true);
     await removeChain(path);
     for (const name of CHAIN_FOLDERS.filter((name) => existsSync(join(scratch, name)))) {
       await mkdir(dirname(join(path, name)), { recursive: true });

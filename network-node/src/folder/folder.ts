@@ -10,7 +10,7 @@ import { type Genesis, genesisSchema } from "./genesis.ts";
 import { type Keys, keysSchema } from "./keys.ts";
 import { readSettings, type Settings, settingsText } from "./settings.ts";
 
-/** All that a member is. What is under `data` it can get again from the others. */
+/** All that a member is. What is under `data` it can get again from the others, if there are any. */
 export interface MemberFolder {
   readonly path: string;
   readonly settings: Settings;

@@ -128,7 +128,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
-  const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));
+  const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, { chain, storage }, name));
   started.defer(() => monitor.stop());
   const status = () => health.status();
   const gateway = await startGateway({

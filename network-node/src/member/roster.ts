@@ -3,6 +3,7 @@ import { writePrivate } from "@conun/sdk/internal/node";
 import type { Rpc } from "../consensus/rpc.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { seatSchema } from "../folder/genesis.ts";
+import { accountOf } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";
 import { MembersView } from "../votes/contract.ts";
 
@@ -38,3 +39,7 @@ export class Roster {
     await writePrivate(this.#file, text, true);
   }
 }
+
+/** Whether no other validator has this one's chain and job data, as far as it knows. */
+export const isSoleValidator = (folder: MemberFolder): boolean =>
+  new Roster(folder).seats.every(({ account }) => account === accountOf(folder.keys));

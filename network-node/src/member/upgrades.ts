@@ -16,6 +16,8 @@ import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";
 import { LIMITS } from "../gateway/limits.ts";
 
+export const UPGRADES_FILE = "upgrades.json";
+
 export interface TimelockLog {
   readonly topics: readonly string[];
   readonly data: string;
@@ -43,7 +45,7 @@ export class Upgrades {
 
   constructor(folder: MemberFolder) {
     this.#founded = folder.genesis.deployment;
-    this.#file = dataPath(folder, "upgrades.json");
+    this.#file = dataPath(folder, UPGRADES_FILE);
     try {
       const saved = JSON.parse(readFileSync(this.#file, "utf8"));
       const all = upgradesIn(saved);

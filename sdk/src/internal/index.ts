@@ -2,6 +2,7 @@
 // Everything here also runs in browsers; what needs Node is in node.ts.
 
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
+export { AWAITS_ADMISSION } from "../access/admission.ts";
 export { DEFAULT_TERMS, POOL_TERMS } from "../access/default-terms.ts";
 export { MAX_MACHINES } from "../access/limits.ts";
 export { backoffDelay } from "../backoff.ts";

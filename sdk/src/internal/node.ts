@@ -80,3 +80,4 @@ export { type CodeLine, readCode } from "../node/images/expectations/code.ts";
 export { readsFileTimes } from "../node/images/file-times.ts";
 export { referenceOf, resolveImage } from "../node/images/reference.ts";
 export { isRScript } from "../node/images/script.ts";
+export { isRunning } from "../node/is-running.ts";

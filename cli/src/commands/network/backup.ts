@@ -1,27 +1,23 @@
-import { statSync } from "node:fs";
-import { confirm, hasTerminal } from "@conun/cli-kit";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
 import {
   chooseFolder,
   hasChain,
   type Kind,
   kindOf,
+  type MemberFolder,
   restoreBackup,
   restoreSnapshot,
   saveArchive,
 } from "@conun/network-node";
-import { cliError } from "../../errors.ts";
+import { holdsEverything, isSoleValidator, STORAGE_FOLDER } from "@conun/network-node/internal";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { pathText } from "../../output/words.ts";
+import { requireConsent } from "./consent.ts";
 import type { MemberOption } from "./member-option.ts";
 
 type SaveOptions = MemberOption & { readonly chain?: boolean };
-
-async function requireConsent({ yes, signal, out }: Context, warning: string): Promise<void> {
-  if (yes) return out.note(warning);
-  if (hasTerminal() && (await confirm(`${warning} Continue?`, false, { signal }))) return;
-  throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${warning}`, { hint: "Add --yes to confirm." });
-}
 
 const AFTERWARDS = {
   backup: "It contains the validator's keys, unencrypted: keep it secret, and store it off this machine.",
@@ -33,14 +29,17 @@ async function save(context: Context, kind: Kind, file: string, { member, chain 
   const folder = await chooseFolder(member);
   const { name } = folder.settings;
   if (dryRun) return out.result({ ok: true, dryRun, kind, file }, `would write a ${kind} of "${name}" to ${file}`);
+  const isComplete = holdsEverything(folder, kind);
   const beforePause = async (stopsNetwork: boolean): Promise<void> => {
-    if (stopsNetwork)
+    // A sole validator has no other way to be backed up, and does so unattended.
+    if (stopsNetwork && !isComplete)
       await requireConsent(context, `The network produces no blocks for the few seconds that "${name}" is paused.`);
     out.note(`"${name}" pauses while its chain is copied; the copy is packed afterwards`);
   };
   await saveArchive(folder, file, { kind, chain, beforePause, signal });
   const { size: bytes } = statSync(file);
-  const text = `wrote ${file}, ${(bytes / 1e6).toFixed(1)} MB\n${AFTERWARDS[kind]}`;
+  const contents = isComplete ? ", with the network's users, quotas, jobs and job data" : "";
+  const text = `wrote ${file}, ${(bytes / 1e6).toFixed(1)} MB${contents}\n${AFTERWARDS[kind]}`;
   out.result({ ok: true, kind, file, bytes }, text);
 }
 
@@ -51,6 +50,19 @@ export const backupCommand = (context: Context, file: string, options: SaveOptio
 /** `conun network snapshot FILE` */
 export const snapshotCommand = (context: Context, file: string, options: MemberOption): Promise<void> =>
   save(context, "snapshot", file, options);
+
+function stepsAfterRestore(folder: MemberFolder): string[] {
+  const start = `Start it: ${COMMAND} network start ${pathText(folder.path)}`;
+  if (!isSoleValidator(folder) || !hasChain(folder.path)) return [start];
+  const storage = join(folder.path, STORAGE_FOLDER);
+  return [
+    ...(existsSync(storage)
+      ? []
+      : [`The file holds no job data. Put your copy of it into ${pathText(storage)} first.`]),
+    start,
+    `Then confirm who is let in: ${COMMAND} network admit`,
+  ];
+}
 
 /** `conun network restore FILE [FOLDER]`: a backup becomes a member's folder, a snapshot the chain in one. */
 export async function restoreCommand(context: Context, file: string, path: string | undefined): Promise<void> {
@@ -64,10 +76,12 @@ export async function restoreCommand(context: Context, file: string, path: strin
     if (hasChain(folder.path)) await requireConsent(context, `The snapshot replaces the chain that "${name}" has.`);
     await restoreSnapshot(file, folder, signal);
   }
-  const next =
+  const confirming = isSoleValidator(folder)
+    ? ""
+    : " When it starts, the other validators must confirm its latest block.";
+  const done =
     kind === "backup"
       ? `"${name}" is restored. Its old folder must never be started again.`
-      : `"${name}" now has the snapshot's chain. When it starts, the other validators must confirm its latest block.`;
-  const start = `Start it: ${COMMAND} network start ${pathText(folder.path)}`;
-  out.result({ ok: true, kind, name, folder: folder.path }, `${next}\n${start}`);
+      : `"${name}" now has the snapshot's chain.${confirming}`;
+  out.result({ ok: true, kind, name, folder: folder.path }, [done, ...stepsAfterRestore(folder)].join("\n"));
 }

@@ -10,7 +10,7 @@ import {
   startMember,
   urlOf,
 } from "@conun/network-node";
-import { askOwnStatus } from "@conun/network-node/internal";
+import { askOwnStatus, awaitsAdmission } from "@conun/network-node/internal";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -95,6 +95,11 @@ function dependsOnOthers(members: Some<Member>): boolean {
   return members[0].roster.seats.some(({ account }) => !here.includes(account));
 }
 
+function noteAdmission({ out }: Context, folder: MemberFolder): void {
+  if (!awaitsAdmission(folder)) return;
+  out.note(`The network was restored from a backup, and lets nobody in until you run: ${COMMAND} network admit`);
+}
+
 function tell({ out }: Context, members: Some<Member>, network: string, workers: number, setup?: ClosedSetup): void {
   const { name } = members[0].folder.genesis;
   const { deployment } = members[0].upgrades;
@@ -128,6 +133,7 @@ async function startAsService(context: Context, folders: Some<MemberFolder>, opt
   const service = await startService(context, folders, options);
   const { name } = folders[0].genesis;
   const members = folders.map(({ settings }) => ({ name: settings.name, url: urlOf(settings) }));
+  noteAdmission(context, folders[0]);
   const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
   const lines = setup?.lines ?? [pairs(members.map((member) => [member.name, member.url]))];
   const text = [...lines, "", ...serviceLines(service, name)];
@@ -184,6 +190,7 @@ export async function startCommand(context: Context, path: string | undefined, o
     const network = await remember(members);
     if (dependsOnOthers(members)) await reportStage(folders[0], "waiting");
     await untilFounded(context, members);
+    noteAdmission(context, folders[0]);
     const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
     if (workers + forgers > 0) {
       out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);

@@ -11,9 +11,14 @@ export function addUpkeepCommands(group: Command, act: Actions<Context>): void {
     )
     .action(act(async () => (await import("./status.ts")).statusCommand));
   memberCommand(group, "backup")
-    .description("back up a validator's keys and settings to a file; keep that file secret")
+    .description(
+      "back up a validator's keys and settings, and a sole validator's chain and job data too; keep the file secret",
+    )
     .argument("<file>", "the file to write")
-    .option("--chain", "include the chain; a running validator pauses for a few seconds")
+    .option(
+      "--chain",
+      "include the chain even if other validators have it; a running validator pauses for a few seconds",
+    )
     .action(act(async () => (await import("./backup.ts")).backupCommand));
   memberCommand(group, "snapshot")
     .description(

@@ -4,6 +4,7 @@ import { readdir, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isRunning } from "@conun/sdk/internal/node";
 import { writing } from "../../../files.ts";
 
 const HEARTBEAT_MS = 10_000;
@@ -49,13 +50,5 @@ export async function lockFolder(folder: string, signal: AbortSignal): Promise<A
     if ((await present(folder, "lock")).length <= 1) return own;
     await own[Symbol.asyncDispose]();
     await sleep(Math.random() * 100, undefined, { signal });
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
   }
 }

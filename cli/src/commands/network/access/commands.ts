@@ -107,6 +107,10 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
     .description("revoke a user's invitation on all validators")
     .argument("<name>", "the user's name")
     .action(act(async () => (await decisions()).revokeCommand));
+  memberCommand(group, "admit")
+    .description("after a sole validator was restored, confirm which of the backup's users and machines are let in")
+    .option("--except <names...>", "revoke these users and invitations, and remove these machines")
+    .action(act(async () => (await import("./admit.ts")).admitCommand));
   withTerms(memberCommand(group, "quota"))
     .description("change a user's quotas or expiry")
     .action(act(async () => (await decisions()).quotaCommand));

@@ -1,5 +1,5 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
-import { directoriesFor, usualTerms } from "@conun/network-node/internal";
+import { awaitsAdmission, directoriesFor, usualTerms } from "@conun/network-node/internal";
 import { pinOf } from "@conun/sdk/internal";
 import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
 import { secretFor } from "@conun/sdk/members";
@@ -68,7 +68,7 @@ export async function setUpClosed(context: Context, folder: MemberFolder, option
   const administrator = known?.name ?? freeName(users);
   const newLink = `${COMMAND} network invite ${administrator} --replace`;
   const invitation = isNew ? await createAdministrator(context, folder, administrator) : undefined;
-  await followAddress(context, folder);
+  if (!awaitsAdmission(folder)) await followAddress(context, folder);
   const { host, port } = folder.settings;
   const isLoggedIn = readLogin()?.network === urlOf(folder.settings);
   const forBrowsers = isNew ? await browserNote(folder) : undefined;
