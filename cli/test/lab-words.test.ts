@@ -46,6 +46,13 @@ describe("a lab's words", () => {
     );
   });
 
+  it("do not say that a job which the network lacks is still running", () => {
+    const unknown = failure("JOB_UNKNOWN", "No job 0x12 was posted on chain 7.");
+    expect(inLab(left(unknown, { id: "0x12" }, true))).to.equal(
+      "No job 0x12 was posted in this lab. Check the id and the network.",
+    );
+  });
+
   it("keep money out of fraud warnings, reposts and progress lines, unless --verbose is given", () => {
     function linesOf(verbose) {
       const lines = [];

@@ -13,6 +13,7 @@ const CHECK_SERVER = "Check that the server runs, and that this machine can reac
 /** Only for codes whose texts quote nothing of the user's, or with patterns that cannot reach such a quote. */
 const PHRASES: Readonly<Record<string, readonly Phrase[]>> = {
   CHAIN_UNAVAILABLE: [
+    phrase(/^No RPC address answered \w+(?=.*temporarily unavailable)/, "The lab's server is not ready"),
     phrase(/^No RPC address answered \w+/, "The lab's server does not answer"),
     phrase(/^Check the addresses and the network connection, or add another RPC address\./, CHECK_SERVER),
   ],

@@ -29,3 +29,4 @@ export { checksFor, confidenceOf, requireConfidence } from "../requester/verify/
 /** Loaded on demand, because it needs the planner. */
 export const getTypicalBatch: typeof get = async (...asked) =>
   (await import("../requester/plan/typical-batch.ts")).getTypicalBatch(...asked);
+export { idOf } from "../requester/posting/submit.ts";

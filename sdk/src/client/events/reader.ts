@@ -1,4 +1,5 @@
 import { sleep } from "../../abort.ts";
+import { hasSoleValidator } from "../../extensions/rpc.ts";
 import { forgetBlocks } from "../../rpc/newest.ts";
 import { MAX_POLLS } from "../../rpc/poll.ts";
 import { steadyNow } from "../../steady-time.ts";
@@ -131,7 +132,7 @@ export class EventReader<E extends Placed> {
     const met = { short: 0, changed: 0, less: 0 };
     for (let age = maxAgeMs; ; age = 0) {
       const newest = head ?? (await this.#newest(age, signal));
-      const isShort = head === undefined && this.#isBehind(newest, met.short + 1 >= MAX_POLLS);
+      const isShort = head === undefined && (await this.#isBehind(newest, met.short + 1 >= MAX_POLLS));
       const setback = isShort ? "short" : yield* this.#look(newest, met.less + 1 >= MAX_POLLS, signal);
       if (setback === undefined || (setback !== "less" && head !== undefined)) return;
       if (++met[setback] > MAX_POLLS) throw lacksBlock(Math.max(this.#next - 1, newest.number));
@@ -147,12 +148,14 @@ export class EventReader<E extends Placed> {
       : requireBlock(this.#client, Math.max(0, newest.number - confirmations), signal);
   }
 
-  /** Whether a node that knows fewer blocks than were read lags. Only a development chain gets shorter, for long. */
-  #isBehind({ number }: BlockHead, isLast: boolean): boolean {
+  /** Whether a node that knows fewer blocks than were read lags. Only a development chain, or a restored lab's, gets shorter. */
+  async #isBehind({ number }: BlockHead, isLast: boolean): Promise<boolean> {
     const { chainId, provider } = this.#client;
     if (number < (this.#trail.at(-1)?.block ?? 0)) {
       this.#shortSince ??= steadyNow();
-      const isBelieved = chainId === LOCAL_CHAIN_ID ? isLast : steadyNow() > this.#shortSince + DEEP_SECONDS * 1000;
+      const isLong = steadyNow() > this.#shortSince + DEEP_SECONDS * 1000;
+      const isBelieved =
+        chainId === LOCAL_CHAIN_ID ? isLast : isLong || (isLast && (await hasSoleValidator(this.#client)));
       if (!isBelieved) return true;
       forgetBlocks(provider, number);
     }

@@ -1,6 +1,7 @@
 /** Follows the posted jobs of a stream to their end, and charges them to its budget. */
 import { getJob } from "../../client/actions/market/jobs.ts";
 import { describeError } from "../../errors/describe.ts";
+import { hasCode } from "../../errors/has-code.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { descendantsOf } from "../children/find.ts";
@@ -118,6 +119,10 @@ export class StreamJobs {
       if (signal.reason !== CANCELLED && tasks.some(({ isWithdrawn }) => !isWithdrawn)) {
         const why = signal.aborted ? ABANDONED.message : describeError(error).message;
         warn(options, `The results of job ${job.id} are not confirmed on the chain. ${why}`);
+      }
+      if (hasCode(error, "JOB_UNKNOWN")) {
+        posted.hold.charge(0n, 0n);
+        return undefined;
       }
       if (signal.reason !== CANCELLED && !hasWanted && summary === undefined) return undefined;
     }

@@ -4,7 +4,9 @@ import { SHALLOW } from "../../client/events/depth.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
 import type { WriteOptions } from "../../client/write.ts";
-import { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
+import { hasCode } from "../../errors/has-code.ts";
+import { hasSoleValidator } from "../../extensions/rpc.ts";
 import { accessHeaders } from "../../http/invitations.ts";
 import { operations } from "../../outages/operation.ts";
 import { throughOutage } from "../../outages/retry.ts";
@@ -44,6 +46,11 @@ function pollingPause(pollingMs: number, progress: Progress | undefined, seconds
   return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
 }
 
+const lostJob = (jobId: JobId): Error =>
+  failure("JOB_UNKNOWN", `Job ${jobId} no longer exists: the network has gone back to a time before it was posted.`, {
+    hint: "This happens when a network is restored from a backup, or started afresh. Run the same command or program again.",
+  });
+
 type LeaseWatch = (state: JobState) => Promise<readonly bigint[]>;
 
 /** Reads one job from the chain. All who follow it share its polls, and only new blocks are read again. */
@@ -81,7 +88,10 @@ export class JobTracker {
 
   async state(options: { signal?: AbortSignal | undefined } = {}): Promise<JobState> {
     const known = { from: this.#state, fromBlock: this.#fromBlock };
-    this.#state = await getJobState(this.#client, { jobId: this.#id, ...known, signal: options.signal });
+    const reading = getJobState(this.#client, { jobId: this.#id, ...known, signal: options.signal });
+    this.#state = await reading.catch(async (error: unknown) => {
+      throw hasCode(error, "JOB_UNKNOWN") && !(await this.#mayBeBehind()) ? lostJob(this.#id) : error;
+    });
     return this.#state;
   }
 
@@ -130,12 +140,12 @@ export class JobTracker {
     const pause = (): number =>
       pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began, this.#leased !== "");
     for (; ; await nextLook(pause(), signal)) {
-      const look = await throughOutage(() => this.#lookTogether(signal), signal, retrying).catch((error: unknown) => {
-        // Members undo no block. One that lacks the job's is behind, and stays so while their network stands still.
-        const isBehind =
-          error instanceof ConunError && error.code === "JOB_UNKNOWN" && hasMembers(this.#client.deployment);
-        if (!isBehind || clock() > end) throw error;
-      });
+      const look = await throughOutage(() => this.#lookTogether(signal), signal, retrying).catch(
+        async (error: unknown) => {
+          const isBehind = hasCode(error, "JOB_UNKNOWN") && (await this.#mayBeBehind());
+          if (!isBehind || clock() > end) throw error;
+        },
+      );
       await this.#onPoll(options);
       if (look === undefined) continue;
       options.onAnswer?.();
@@ -146,6 +156,11 @@ export class JobTracker {
       const late = stalls.check(progress, state, clock());
       if (late !== undefined) throw late;
     }
+  }
+
+  /** Several validators undo no block. One that lacks the job's is behind, and stays so while their network stands still. */
+  async #mayBeBehind(): Promise<boolean> {
+    return hasMembers(this.#client.deployment) && !(await hasSoleValidator(this.#client));
   }
 
   /** One look for all who follow the job at this moment. */

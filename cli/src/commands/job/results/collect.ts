@@ -303,6 +303,7 @@ export function left(error: unknown, job: Job, ours: boolean): ConunError {
     WRITE_FAILED: kept,
     UNEXPECTED: back,
     JOB_PRIVATE: hint,
+    JOB_UNKNOWN: hint,
     TRIAL_FAILED: hint,
     INVITATION_REFUSED: `${hint} With a valid one, fetch what has finished with ${get}.`,
   };

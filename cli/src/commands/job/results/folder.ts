@@ -233,6 +233,13 @@ export class ResultsFolder {
     await this.#locked(signal, () => this.#append({ type: "accepted", run }));
   }
 
+  /** Makes some results of a job final, although the job cannot be followed to its end. */
+  async keepAsFinal(jobId: string, run: number, tasks: readonly number[], signal: AbortSignal): Promise<void> {
+    const costs = tasks.map((task): [number, null] => [task, null]);
+    await this.#locked(signal, () => this.#append({ type: "ended", run, status: "final", costs }));
+    await this.unmark(jobId);
+  }
+
   async #isAbandoned(state: FolderState): Promise<boolean> {
     if (this.holdsResults(state) || (await present(this.#home, "writer")).length > 0) return false;
     return !(await isUnfinished(latestRun(state).id));

@@ -33,6 +33,7 @@ import { isUnfinished } from "../submit/unfinished.ts";
 import { planClearance } from "./clearance.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
 import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
+import { keepResultsOfLostJob } from "./lost-job.ts";
 import { describeOtherProcessors } from "./processors.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
 
@@ -84,6 +85,7 @@ export async function planRerun(
   if (out === undefined) return whole;
   const folder = new ResultsFolder(out);
   if (folder.hasRecord()) await checkFolder(out, true);
+  await keepResultsOfLostJob(context, conun, folder, options);
   const state = await folder.read(signal);
   if (state === undefined) return wait && (await isUnused(out, inputs.files)) ? { ...whole, out } : whole;
   if (latestRun(state).command === undefined && folder.holdsResults(state)) return whole;

@@ -89,7 +89,8 @@ export class Session {
       if (!context.signal.aborted) await this.#endIfStopped();
       if (!context.signal.aborted && isDelivered) this.end(error);
       const jobId = job?.id ?? (error instanceof ConunError ? error.details.jobId : undefined);
-      if (typeof jobId === "string" && !hasCode(error, "TASKS_FAILED")) await this.#cancel(context, jobId, job);
+      const isOver = hasCode(error, "TASKS_FAILED", "JOB_UNKNOWN");
+      if (typeof jobId === "string" && !isOver) await this.#cancel(context, jobId, job);
       throw error;
     }
   }

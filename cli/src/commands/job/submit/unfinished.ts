@@ -3,7 +3,7 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { ConunError } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
-import type { PostingStore, StoredPosting } from "@conun/sdk/internal/request";
+import { idOf, type PostingStore, type StoredPosting } from "@conun/sdk/internal/request";
 import { type Conun, conunPaths } from "@conun/sdk/node";
 
 const folder = () => join(conunPaths().data, "maps");
@@ -40,6 +40,13 @@ export async function forgetJob(jobId: string): Promise<void> {
 }
 
 export const isUnfinished = async (jobId: string): Promise<boolean> => (await postingsOf(jobId)).length > 0;
+
+/** The posting of an unfinished job, if it was made for this client's network. */
+export async function unfinishedOn(client: Conun["client"], jobId: string): Promise<StoredPosting | undefined> {
+  const [path] = await postingsOf(jobId);
+  const posting = path === undefined ? undefined : await readJob(path);
+  return posting && idOf(client, posting.spec) === jobId ? posting : undefined;
+}
 
 async function postingsOf(jobId: string): Promise<string[]> {
   const names = await readdir(folder()).catch(() => []);
