@@ -56,7 +56,18 @@ const EXTENSIONS = {
 
 /** The worker's commands, page, installer, metrics and alerts. Like `cli/` and `app/`, they present every part. */
 const FRONT_ENDS: Places = {
-  "worker-node/src": ["alerts", "cli", "commands", "doctor", "earnings", "monitor", "page", "simulate", "lab-log.ts"],
+  "worker-node/src": [
+    "alerts",
+    "cli",
+    "commands",
+    "doctor",
+    "earnings",
+    "monitor",
+    "page",
+    "simulate",
+    "lab-log.ts",
+    "lab-server.ts",
+  ],
   "worker-node/src/installation": ["service", "update", "windows"],
 };
 

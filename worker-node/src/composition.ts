@@ -82,6 +82,7 @@ import { Sampler } from "./services/sampler.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
+import { DiskWatch } from "./services/status/disk-watch.ts";
 import { MachineGauge } from "./services/status/machine-gauge.ts";
 import { OwnReport } from "./services/status/own-report.ts";
 import { ProfitLog } from "./services/status/profit-log.ts";
@@ -438,8 +439,10 @@ export function compose({
     ...{ ...shared, upgrade, containers, metrics, preparer },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
+  const disk = new DiskWatch(shared);
   const ownReport = new OwnReport({
     ...shared,
+    disk,
     containers,
     preparer,
     unsealed,
@@ -455,6 +458,7 @@ export function compose({
   const rounds: Rounds = new Rounds({
     follower,
     services: [
+      disk,
       new ClockWatch({ log }),
       shared.directory,
       new JobUsers(shared),

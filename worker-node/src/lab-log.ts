@@ -1,10 +1,10 @@
 /** The log of a lab's machine as its owner reads it in a terminal. */
 import { plainText } from "@conun/sdk/internal";
+import { serverTroubleIn } from "./lab-server.ts";
 
 const WARNING_LEVEL = 40;
 const MAX_LINE = 1_000;
 const REPEAT_MS = 300_000;
-const NO_SERVER = "the lab's server does not answer; trying again";
 
 interface Entry {
   readonly level: number;
@@ -35,8 +35,7 @@ const REWORDED: readonly (readonly [string, string])[] = [
   ["revealed", "delivered results"],
   ["a job was stopped", "stopped"],
   ["stopping:", "stopping: finishing or handing back tasks; a second Ctrl-C exits immediately"],
-  ["the chain cannot be read", NO_SERVER],
-  ["the chain does not answer", NO_SERVER],
+  ["the endpoint has fewer blocks", "the lab's server has gone back to an earlier state, as after a restore"],
   ["a claim is not on chain any more", "the server has no record of some tasks of this machine"],
   ["the release cost", "handed tasks back"],
 ];
@@ -49,7 +48,10 @@ function textOf(entry: Entry): string | undefined {
   const reworded = REWORDED.find(([start]) => msg.startsWith(start))?.[1];
   if (reworded !== undefined) return reworded;
   if (level < WARNING_LEVEL) return SHOWN.some((start) => msg.startsWith(start)) ? msg : undefined;
-  if (error?.code === "CHAIN_UNAVAILABLE") return NO_SERVER;
+  if (error?.code === "CHAIN_UNAVAILABLE" || /^the chain (cannot be read|does not answer)/.test(msg)) {
+    const { message = "" } = error ?? {};
+    return `the lab's server ${serverTroubleIn(message)?.state ?? `cannot be used: ${message}`}; trying again`;
+  }
   const details = [error?.message, ...DETAILS.map((field) => entry[field])].filter((one) => one !== undefined);
   return details.length === 0 ? msg : `${msg}: ${details.join("; ")}`;
 }

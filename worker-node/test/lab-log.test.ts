@@ -1,5 +1,6 @@
+import { AWAITS_ADMISSION } from "@conun/sdk/internal";
 import { expect } from "chai";
-import { labChecks, labFinishingText } from "../src/commands/lab-shown.ts";
+import { labChecks, labFinishingText, labObstacles } from "../src/commands/lab-shown.ts";
 import { fail, ok, warn } from "../src/doctor/check.ts";
 import { labLines } from "../src/lab-log.ts";
 
@@ -31,6 +32,18 @@ describe("the commands of a lab's machine", () => {
   const linesOf = (...results) => labChecks(results).map(({ level, name, detail }) => `${level} ${name}: ${detail}`);
   const server = ok("rpc", "https://server: chain 7, block 12, 3 ms");
   const noGas = fail("gas", "0 CON, less than gas.min_balance", "Send some.");
+
+  it("say that the server does not answer only if it does not", () => {
+    const said = (message) =>
+      labObstacles([{ code: "chain-error", what: `The chain cannot be read: ${message}` }])[0].what;
+    const unanswered = "No RPC address answered eth_call: https://server:";
+    expect(said(`${unanswered} ECONNREFUSED.`)).to.equal("The lab's server does not answer.");
+    expect(said(`${unanswered} ${AWAITS_ADMISSION}.`)).to.match(/^The lab's server was restored from a backup/);
+    expect(said("The node lacks block 125.")).to.contain("has gone back to an earlier state");
+    expect(said("The invitation was revoked.")).to.equal(
+      "The lab's server cannot be used: The invitation was revoked.",
+    );
+  });
 
   it("sum up the checks of gas and stake, and keep their failure", () => {
     expect(linesOf(server, ok("gas", "1 CON"), warn("prices", "no rate", "Set one."))).to.eql([

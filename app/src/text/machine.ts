@@ -81,6 +81,7 @@ const OBSTACLES = {
   off: "작업 프로그램이 꺼져 있습니다. conun-worker start로 켜세요.",
   silent: "작업 프로그램이 한동안 소식이 없습니다. 껐다가 다시 켜세요.",
   "chain-error": "네트워크에 닿지 않습니다. 인터넷 연결을 확인하세요. 연결되면 저절로 이어집니다.",
+  "disk-full": "이 컴퓨터의 디스크가 가득 찼습니다. 공간을 확보하되, 작업 프로그램의 상태 폴더는 지우지 마세요.",
   "fleet-file": "fleet.toml에 잘못된 곳이 있습니다. conun-worker why로 확인하세요.",
   "endpoint-logs": "연결한 노드가 기록을 빠뜨립니다. conun-worker why로 확인하고 다른 주소를 추가하세요.",
   "chain-silent": "네트워크에서 한동안 소식이 없습니다. 인터넷 연결을 확인하세요.",

@@ -1,6 +1,7 @@
 /** What `status`, `why`, `finish` and `doctor` say on a lab's machine, where the invitation provides gas and stake. */
 import { count } from "@conun/cli-kit";
 import { type CheckResult, fail, ok } from "../doctor/check.ts";
+import { serverTroubleIn } from "../lab-server.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";
 import { SAFE_TO_SWITCH_OFF } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -24,7 +25,6 @@ export function labFinishingText(status: WorkerStatus): string {
   return text === SAFE_TO_SWITCH_OFF ? "keep this machine on until its results are final" : text;
 }
 
-const NO_SERVER = { what: "The lab's server does not answer.", todo: "Check that it runs: conun-worker doctor" };
 const NOT_SET_UP = {
   what: "This machine's account on the lab's server is not ready.",
   todo: "Repeat conun-worker join. --verbose has the details.",
@@ -34,18 +34,27 @@ const NOT_SET_UP = {
 const OBSTACLES: Readonly<Record<string, Partial<Obstacle> | undefined>> = {
   off: { what: "The worker does not run." },
   silent: { what: "The worker has not reported recently." },
-  "chain-error": NO_SERVER,
-  "chain-silent": NO_SERVER,
+  "chain-silent": {
+    what: "The worker has had no news from the lab's server for minutes.",
+    todo: "conun-worker doctor",
+  },
   "no-owner": NOT_SET_UP,
   "no-coins": NOT_SET_UP,
   "new-market": { what: "The lab's server was upgraded.", todo: "Wait: this machine follows when its work is final." },
   "no-prices": undefined,
 };
 
+function serverObstacle(obstacle: Obstacle): Obstacle {
+  const trouble = serverTroubleIn(obstacle.what);
+  if (trouble !== undefined) return { ...obstacle, what: `The lab's server ${trouble.state}.`, todo: trouble.todo };
+  return { ...obstacle, what: obstacle.what.replace("The chain cannot be read", "The lab's server cannot be used") };
+}
+
 export function labObstacles(obstacles: readonly Obstacle[]): Obstacle[] {
-  const reworded = obstacles.flatMap((one) =>
-    one.code in OBSTACLES && !OBSTACLES[one.code] ? [] : { ...one, ...OBSTACLES[one.code] },
-  );
+  const reworded = obstacles.flatMap((one) => {
+    if (one.code === "chain-error") return serverObstacle(one);
+    return one.code in OBSTACLES && !OBSTACLES[one.code] ? [] : { ...one, ...OBSTACLES[one.code] };
+  });
   return [...new Map(reworded.map((one) => [one.what, one])).values()];
 }
 
@@ -59,7 +68,7 @@ function labCheck(result: CheckResult): CheckResult {
   if (name !== "rpc") return result;
   const plain = detail
     .replace(/: chain \d+, block \d+,/, " answers in")
-    .replace(/^No RPC address answered \w+/, "no answer");
+    .replace(/^No RPC address answered \w+/, detail.includes("temporarily unavailable") ? "not ready" : "no answer");
   const todo = level === "ok" ? undefined : "Check that the lab's server runs, and that this machine can reach it.";
   return { name: "server", level, detail: plain, todo };
 }

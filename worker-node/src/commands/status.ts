@@ -14,6 +14,7 @@ import { putOffText, takesText } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { switchOffText } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
+import { freeSpaceAdvice, isDiskFull } from "../store/disk-probe.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
 import { readMembership } from "../store/shared/membership.ts";
 import { mapExposure } from "../strategy/exposure.ts";
@@ -31,6 +32,7 @@ const STALE = 15;
 
 /** What is known of the worker of this machine without asking the chain. */
 export interface LocalState {
+  readonly hasFullDisk?: true | undefined;
   readonly running: boolean;
   readonly pid: number | undefined;
   readonly operator: string | undefined;
@@ -52,7 +54,9 @@ export async function localState({ loaded }: CommandContext): Promise<LocalState
   const { standsBy } = await readMembership(loaded.stateDir);
   const active = running && standsBy?.pid === pid ? standsBy?.active : undefined;
   const stuck = running && active === undefined && status !== undefined && Date.now() - status.updatedAt > STALE * 1000;
-  return { running, pid, operator, status, stuck, active, seat: readSeatNote(loaded.stateDir) };
+  // The worker cannot write this into its status.
+  const hasFullDisk = (await isDiskFull(loaded.stateDir)) || undefined;
+  return { running, pid, operator, status, stuck, active, seat: readSeatNote(loaded.stateDir), hasFullDisk };
 }
 
 /** That the worker of a key does not run, or is silent, with what can be lost by that and when; undefined while it reports. */
@@ -68,6 +72,11 @@ export function absenceOf({ running, stuck, status }: LocalState): Obstacle | un
   return { code, what: `${[what, ...(status === undefined ? [] : leftOpen(status))].join("; ")}.`, todo };
 }
 
+export function diskObstacles({ hasFullDisk }: LocalState, stateDir: string): Obstacle[] {
+  const what = `The disk of ${stateDir} is full, so the worker can neither run tasks nor update its status.`;
+  return hasFullDisk ? [{ code: "disk-full", what, todo: freeSpaceAdvice(stateDir) }] : [];
+}
+
 export async function statusCommand(context: CommandContext): Promise<void> {
   const { loaded, out } = context;
   const state = await localState(context);
@@ -80,7 +89,7 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   const isLab = speaksOfLab(context, state.status);
   const absent = absence === undefined ? [] : isLab ? labObstacles([absence]) : [absence];
   const parts = [
-    ...absent.map(({ what, todo }) => `${what}\n  -> ${todo}`),
+    ...[...diskObstacles(state, loaded.stateDir), ...absent].map(({ what, todo }) => `${what}\n  -> ${todo}`),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state, isLab)]),
     ...(node && !seat ? [`The public node is not running. Start it with: ${restart()}`] : []),

@@ -25,7 +25,7 @@ import { type CommandContext, reading } from "./context.ts";
 import { insteadOfNewKey } from "./key-advice.ts";
 import { labObstacles, labRefusal, speaksOfLab } from "./lab-shown.ts";
 import { seatText } from "./seat-shown.ts";
-import { absenceOf, type LocalState, localState } from "./status.ts";
+import { absenceOf, diskObstacles, type LocalState, localState } from "./status.ts";
 
 const WATCHES: Obstacle = {
   code: "watching",
@@ -51,6 +51,8 @@ export async function whyCommand(context: CommandContext): Promise<void> {
   let refusals: readonly RefusalSummary[] = live && !watches ? (state.status?.refusals ?? []) : [];
   let profit = live && !watches ? state.status?.profit : undefined;
   if (!live && state.operator !== undefined) {
+    // What the worker last wrote about the chain is outdated, and the chain is asked now.
+    obstacles = obstacles.filter(({ code }) => !code.startsWith("chain-"));
     try {
       const now = await judgeNow(context, state.operator as Hex);
       ({ profit, refusals } = now);
@@ -82,7 +84,7 @@ export async function whyCommand(context: CommandContext): Promise<void> {
 /** What is in the way, as far as the worker's own state tells. */
 export function obstaclesOf(state: LocalState, context: CommandContext): Obstacle[] {
   const { running, operator, seat, status } = state;
-  const found: Obstacle[] = [];
+  const found = diskObstacles(state, context.loaded.stateDir);
   const node = operator === undefined ? readNodeRecord(context.loaded.stateDir) : undefined;
   if (operator === undefined && seat !== undefined) {
     found.push({
@@ -101,7 +103,8 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
     const absence = absenceOf(state);
     if (absence !== undefined) found.push(absence);
   }
-  if (status === undefined || !running) return found;
+  // On a full disk, the status is an old one.
+  if (status === undefined || !running || state.hasFullDisk) return found;
   if (status.finishing) {
     const what = "The worker takes no new work, so that this machine can be switched off.";
     found.push({ code: "finishing", what, todo: "conun-worker resume" });

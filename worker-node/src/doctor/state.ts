@@ -1,20 +1,15 @@
-import { randomBytes } from "node:crypto";
-import { rm, stat, statfs } from "node:fs/promises";
-import { join } from "node:path";
-import { describeError } from "@conun/sdk";
+import { stat, statfs } from "node:fs/promises";
 import type { LoadedConfig } from "../config/load.ts";
 import { workerErrors } from "../errors.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { inspectDatabase, prepareFolder } from "../store/database.ts";
-import { writeWhole } from "../store/whole-file.ts";
+import { freeSpaceAdvice, isDiskFull } from "../store/disk-probe.ts";
 import { type Check, type CheckResult, fail, failed, ok, warn } from "./check.ts";
 
 type Places = Pick<LoadedConfig, "stateDir" | "databaseFile">;
 
 const MIB = 2 ** 20;
-/** About what a commitment writes. */
-const PROBE_BYTES = 64 * 1024;
 const LOW_MIB = 100;
 
 /** Checks of the state directory, its disk and the journal. What fails says what hangs on it. */
@@ -44,17 +39,12 @@ async function state({ stateDir, databaseFile }: Places): Promise<CheckResult[]>
   ];
 }
 
-/** Only writing tells: quotas and reserves are in no figure. */
 async function disk({ stateDir }: Places): Promise<CheckResult[]> {
-  const todo = `Free space on that disk, but delete nothing in ${stateDir}: it is needed to reveal your results.`;
-  const probe = join(stateDir, `.doctor.${process.pid}`);
-  try {
-    await writeWhole(probe, randomBytes(PROBE_BYTES));
-    await rm(probe);
-  } catch (error) {
-    // Why else it cannot be written, the check of the state directory has said.
-    return describeError(error).code === "DISK_FULL" ? [fail("disk", `${stateDir} is on a full disk`, todo)] : [];
-  }
+  const todo = freeSpaceAdvice(stateDir);
+  const isFull = await isDiskFull(stateDir);
+  // Why else it cannot be written, the check of the state directory has said.
+  if (isFull === undefined) return [];
+  if (isFull) return [fail("disk", `${stateDir} is on a full disk`, todo)];
   const { bavail, bsize } = await statfs(stateDir);
   const free = Math.floor((bavail * bsize) / MIB);
   return [free < LOW_MIB ? warn("disk", `only ${free} MiB are free`, todo) : ok("disk", `${free} MiB are free`)];

@@ -54,6 +54,8 @@ export class Heartbeats extends Component<HeartbeatsParts> implements Service {
     this.#timer = setInterval(() => {
       this.#load = this.parts.gauge?.read();
       this.#served.clear();
+      // A full disk can end the rounds before this service's turn.
+      if (this.#report !== undefined) this.#update();
       this.#send();
     }, HEARTBEAT_SECONDS * 1000).unref();
     signal.addEventListener("abort", () => clearInterval(this.#timer), { once: true });

@@ -19,6 +19,8 @@ export const HOLD_STATES: Readonly<Record<HoldReason, Pick<WorkerReport, "state"
   wrong: paused("failed its self-test"),
 };
 
+export const FULL_DISK_STATE: Pick<WorkerReport, "state" | "detail"> = paused("its disk is full");
+
 /** The refusals whose details are only figures. Those of others may quote paths, URLs or the owner's costs. */
 export const DETAILED_REFUSALS: readonly RefusalReason[] = [
   "memory-too-large",

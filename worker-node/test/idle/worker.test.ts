@@ -1,7 +1,11 @@
+import { join } from "node:path";
 import { con, createPool, getJobState, type JobId, type JobState } from "@conun/sdk";
-import { StatusReader } from "@conun/sdk/internal/status";
+import { describeMachineState, StatusReader } from "@conun/sdk/internal/status";
 import { expect } from "chai";
+import { Disk } from "../../../test/chaos/fleet/disk.ts";
 import { endless } from "../../../vm/test/lib/programs.ts";
+import { whyCommand } from "../../src/commands/why.ts";
+import { parseConfig } from "../../src/config/load.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";
 import type { Reading } from "../../src/idle/reading.ts";
 import { createLog } from "../../src/log.ts";
@@ -35,11 +39,11 @@ describe("idle: a worker whose owner comes back", function () {
   afterEach(() => worker.stop());
   after(() => stage?.close());
 
-  async function hire(config: ConfigInput, isLocal = false): Promise<void> {
+  async function hire(config: ConfigInput, isLocal = false, dataDir = stage.folder()): Promise<void> {
     worker = await createWorker(
       {
         ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, log: createLog("silent") },
-        ...{ dataDir: stage.folder(), lockDir: stage.folder() },
+        ...{ dataDir, lockDir: stage.folder() },
         storage: [stage.storage.url],
         config: { ...config, work: { cores: 1, ...config.work } },
       },
@@ -98,5 +102,25 @@ describe("idle: a worker whose owner comes back", function () {
     const report = JSON.parse((await answer.json()).workers[worker.operator.toLowerCase()].report.text);
     expect(worker.status().run.hold.reason).to.equal("in-use");
     expect(report).to.include({ state: "undisclosed" }).and.have.keys("state", "openSince", "jobs");
+  });
+
+  it("reports a full disk, which `why` names too", async function () {
+    const stateDir = stage.folder();
+    const disk = Disk.mount(stateDir);
+    if (disk === undefined) return this.skip();
+    using mounted = new DisposableStack();
+    mounted.defer(() => disk.unmount());
+    const reader = new StatusReader(stage.requester, { storage: [stage.storage.url] });
+    const isShownAs = async (text) => describeMachineState((await reader.read()).machines[0]) === text || undefined;
+    await hire({ run: { mode: "always" } }, true, stateDir);
+    disk.fill();
+    await until("the disk is reported", () => isShownAs("paused (its disk is full)"), 60);
+    let why = "";
+    const loaded = { config: parseConfig({}), stateDir, lockDir: stateDir, keyFile: join(stateDir, "none") };
+    await whyCommand({ loaded, env: {}, out: { result: (_, text) => (why = text) } });
+    expect(why).to.contain(`The disk of ${stateDir} is full`);
+    disk.free();
+    await until("it has room again", () => isShownAs("idle"), 60);
+    await worker.stop();
   });
 });

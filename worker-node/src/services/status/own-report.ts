@@ -4,12 +4,13 @@ import { causeOfRefusal, isRoutine, type ReportedJob, reportedId, type WorkerRep
 import { isPrivate } from "@conun/sdk/private";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { DETAILED_REFUSALS, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
+import { DETAILED_REFUSALS, FULL_DISK_STATE, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
 import { addUsage, type Capacity, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { JobRefusals } from "../work/refusal-book.ts";
+import type { DiskWatch } from "./disk-watch.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
 interface OwnReportParts
@@ -20,6 +21,7 @@ interface OwnReportParts
     readonly status: WorkerStatus["containers"];
   };
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
+  readonly disk: Pick<DiskWatch, "isFull">;
   readonly isDraining: () => boolean;
   /** What the tasks of streams occupy before they are sealed. */
   readonly unsealed: () => Usage;
@@ -38,13 +40,14 @@ export class OwnReport extends Component<OwnReportParts> {
   }
 
   build(): WorkerReport {
-    const { client, containers, gate, isDraining, market } = this.parts;
+    const { client, containers, disk, gate, isDraining, market } = this.parts;
     const { status } = containers;
     const unfinished = [...market.jobs].filter(isUnfinished);
     const block = unfinished.reduce((first, { postedBlock }) => Math.min(first, postedBlock), market.block);
+    const obstacle = disk.isFull ? FULL_DISK_STATE : gate.hold && HOLD_STATES[gate.hold.reason];
     const report: WorkerReport = {
       state: "ready",
-      ...(isDraining() ? { state: "draining" } : gate.hold && HOLD_STATES[gate.hold.reason]),
+      ...(isDraining() ? { state: "draining" } : obstacle),
       containerFault: status?.state === "unavailable" ? status.cause : undefined,
       ...this.#resources(),
       openSince: { market: client.deployment.market, block },

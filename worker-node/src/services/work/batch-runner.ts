@@ -125,9 +125,8 @@ export class BatchRunner extends Component<
     const told = describeError(error);
     log[level]({ job: job.id, error: told }, isLostRace ? "others were faster" : "a batch could not be worked on");
     if (error instanceof MaterialError) preparer.suspend(job.id, error.refusal);
-    else if (isOwnFailure(error) || told.code === "DISK_FULL") {
-      preparer.suspend(job.id, refuse("host-failure", told.message));
-    }
+    else if (told.code === "DISK_FULL") preparer.suspend(job.id, refuse("disk-full", "a write has failed"));
+    else if (isOwnFailure(error)) preparer.suspend(job.id, refuse("host-failure", told.message));
   }
 
   async #result(draft: Draft, prepared: PreparedJob, begun?: Continue): Promise<DraftResult> {
