@@ -5,7 +5,9 @@ import { con, runJob } from "../src/index.ts";
 import { shareOfEachMember, shareOfJob } from "../src/requester/pools/draws.ts";
 import { decodeRecord } from "../src/requester/pools/record.ts";
 import { inTrustedLab } from "./support/leases.ts";
+import { outputWith } from "./support/outputs.ts";
 import { exact, garbage, honest, isRight, numbers, poolScene } from "./support/pool-scene.ts";
+import { printed } from "./support/scripted-pool.ts";
 
 useSimulation();
 
@@ -118,6 +120,24 @@ describe("checks beside a job", function () {
       const { verdict, results } = await run(await post([garbage, honest, honest], 150), { wait: true });
       expect(verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
       expect(results.filter(isRight)).to.have.length(150);
+    });
+
+    it("pass a sweep that writes into dated folders with one more run, and still find a faulty machine", async () => {
+      let runs = 0;
+      const dated = (metricOf) => ({
+        async run(seed) {
+          const time = new Date(Date.now() + 1000 * runs++).toISOString().slice(0, 19);
+          const folder = `logs/${time.replace("T", "_").replaceAll(":", "-")}`;
+          const files = { [`${folder}/metric.txt`]: `${metricOf(Number(seed))}\n` };
+          return { ...printed(""), output: await outputWith(`output folder: ${folder}\n`, files) };
+        },
+      });
+      const [right, wrong] = [dated((seed) => seed * seed), dated(() => 0)];
+      const { verdict } = await run(await post([right, right], 60));
+      expect([verdict.outcome, scene.purposes()]).to.deep.equal(["passed", ["job", "check"]]);
+      await scene.lab.stop();
+      const faulty = await run(await post([wrong, right, right], 150), { wait: true });
+      expect(faulty.verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
     });
 
     it("run on this machine for private WebAssembly", async () => {

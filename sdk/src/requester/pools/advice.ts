@@ -18,9 +18,9 @@ function adviceOn(mismatch: Mismatch | undefined, tolerance: number): string {
     case "missing":
       return "Only one run has such a file. Give files the same names in every run, and delete temporary ones.";
     case "words":
-      return `The words or the layout differ. Print no times or host names, and sort what has no fixed order. ${SEED}.`;
+      return `The words or the layout differ. Print no running times or host names, and sort what has no fixed order. ${SEED}.`;
     case "whole":
-      return `Whole numbers differ, and they must be equal. ${SEED}, and print no times or process ids. If they are float32 sums, raise the tolerance (now ${tolerance}).`;
+      return `Whole numbers differ, and they must be equal. ${SEED}, and print no running times or process ids. If they are float32 sums, raise the tolerance (now ${tolerance}).`;
     case "number":
       return `Numbers differ. ${SEED}, and print no running times. If only rounding differs, print more digits or raise the tolerance (now ${tolerance}).`;
     case undefined:

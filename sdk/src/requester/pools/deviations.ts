@@ -1,4 +1,5 @@
 import type { TaskResult } from "../track/outputs.ts";
+import type { ClockMask } from "../verify/clock-readings.ts";
 import { agreementOf, STDOUT } from "../verify/compare-stored.ts";
 import { larger } from "../verify/finding.ts";
 import type { PoolVerdict } from "../verify/options.ts";
@@ -15,8 +16,9 @@ export class Deviations {
     tolerance: number,
     ignored: string,
     signal?: AbortSignal,
+    mask?: ClockMask,
   ): Promise<boolean> {
-    const agreement = await agreementOf(a, b, tolerance, ignored, signal);
+    const agreement = await agreementOf(a, b, tolerance, ignored, signal, mask);
     if (agreement?.largest !== undefined) {
       const { path, ...deviation } = agreement.largest;
       const found = { task: a.index, ...(path !== STDOUT && { file: path }), ...deviation };

@@ -1,5 +1,6 @@
 import { plainLine } from "../../logs/lines.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import type { ClockMask } from "../verify/clock-readings.ts";
 import { compareResults, STDOUT } from "../verify/compare-stored.ts";
 import { hasFailed } from "../verify/comparison.ts";
 import { isMismatch, type Mismatch } from "../verify/finding.ts";
@@ -30,6 +31,7 @@ export async function differenceOf(
   comparison: Comparison,
   ignored: string,
   signal?: AbortSignal,
+  mask?: ClockMask,
 ): Promise<Difference | undefined> {
   if ((hasFailed(a) || hasFailed(b)) && endingOf(a) !== endingOf(b)) {
     const text = `One run of task ${a.index} ended with ${endingOf(a)}, and another with ${endingOf(b)}.`;
@@ -37,7 +39,7 @@ export async function differenceOf(
   }
   const places: Difference["places"][number][] = [];
   const tolerance = comparison === "custom" ? 0 : comparison;
-  for await (const [path, mismatch] of compareResults(a, b, tolerance, ignored, signal))
+  for await (const [path, mismatch] of compareResults(a, b, tolerance, ignored, signal, mask))
     if (isMismatch(mismatch)) places.push({ path, mismatch });
   const paths = places.map(({ path }) => path);
   if (paths.length === 0) return undefined;

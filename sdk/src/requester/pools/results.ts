@@ -32,6 +32,7 @@ import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
 import { Opinions } from "./opinions.ts";
+import { clockMaskOf } from "./run-period.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
 import { loadingComparer } from "./stored-results.ts";
 import { StreamedResults } from "./streamed-results.ts";
@@ -190,10 +191,11 @@ class PoolChecks {
     const { tolerance: comparison, compareIgnore } = jobs.comparisonFor(options);
     const ignored = comparison === "custom" || isDeterministic ? "" : (compareIgnore ?? "");
     const deviations = new Deviations();
+    const mask = clockMaskOf(job, signal);
     const compare =
       comparison === "custom"
         ? options.compare && loadingComparer(options.compare, signal)
-        : (a: TaskResult, b: TaskResult) => deviations.agree(a, b, comparison, ignored, signal);
+        : async (a: TaskResult, b: TaskResult) => deviations.agree(a, b, comparison, ignored, signal, await mask());
     const agree = isDeterministic
       ? areIdentical
       : compare &&
@@ -257,9 +259,13 @@ class PoolChecks {
       ignored,
       difference:
         inquiry.disagreement &&
-        (await differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored, signal).catch(
-          (error: unknown) => (isLost(error) ? undefined : Promise.reject(error)),
-        )),
+        (await differenceOf(
+          inquiry.disagreement,
+          isDeterministic ? 0 : comparison,
+          ignored,
+          signal,
+          await mask(),
+        ).catch((error: unknown) => (isLost(error) ? undefined : Promise.reject(error)))),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       isTrusted: this.#isTrusted,
       unchecked: this.#isTrusted ? [] : unchecked.map(([member]) => member),

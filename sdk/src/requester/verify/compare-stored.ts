@@ -6,6 +6,7 @@ import { isLost, MAX_LOADED_BYTES } from "../../files/stored-output.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { type ArrayIndex, arrayOf, indexArrays } from "./arrays.ts";
 import { ByteReader } from "./byte-reader.ts";
+import { type ClockMask, KEEP_READINGS, pairPaths } from "./clock-readings.ts";
 import { compareArrays, compareFiles, compareStdouts, compareTexts } from "./compare.ts";
 import { type Deviation, type Finding, isMismatch, larger, type Mismatch, worstOfStream } from "./finding.ts";
 import { gunzip, isGzip, UnreadableGzip, unpackedLimit } from "./gzip.ts";
@@ -30,6 +31,14 @@ interface Content {
   read(): AsyncIterable<Uint8Array>;
 }
 
+/** By what two contents may differ. */
+interface Leeway {
+  readonly tolerance: number;
+  readonly mask: ClockMask;
+}
+
+const EXACT: Leeway = { tolerance: 0, mask: KEEP_READINGS };
+
 /** Two runs that agree. */
 export interface Agreement {
   /** Undefined if all their numbers are equal. */
@@ -46,19 +55,22 @@ export async function* compareResults(
   tolerance: number,
   ignored: string,
   signal?: AbortSignal,
+  readings: ClockMask = KEEP_READINGS,
 ): AsyncGenerator<readonly [path: string, finding: Mismatch | Deviation]> {
+  const mask = tolerance === 0 ? KEEP_READINGS : readings;
   const one = contentsOf(a, signal);
   const other = contentsOf(b, signal);
-  for (const path of new Set([...one.files.keys(), ...other.files.keys()])) {
-    if (path !== STDOUT && isIgnored(ignored, path)) continue;
+  const compared = (paths: Iterable<string>): string[] =>
+    [...paths].filter((path) => path === STDOUT || !isIgnored(ignored, path));
+  for (const [path, otherPath] of pairPaths(compared(one.files.keys()), compared(other.files.keys()), mask)) {
     const own = one.files.get(path);
-    const theirs = other.files.get(path);
-    const finding = own && theirs ? await compareContents(own, theirs, tolerance, path) : "missing";
+    const theirs = otherPath === undefined ? undefined : other.files.get(otherPath);
+    const finding = own && theirs ? await compareContents(own, theirs, { tolerance, mask }, path) : "missing";
     if (finding !== undefined) yield [path, finding];
   }
-  const unmatched = new Set(one.folders);
-  for (const path of other.folders) if (!unmatched.delete(path)) unmatched.add(path);
-  for (const path of unmatched) if (!isIgnored(ignored, path)) yield [path, "missing"];
+  for (const [path, otherPath] of pairPaths(compared(one.folders), compared(other.folders), mask)) {
+    if (otherPath === undefined) yield [path, "missing"];
+  }
 }
 
 /** Undefined if the runs do not agree. */
@@ -90,11 +102,12 @@ function contentsOf(
   };
 }
 
-async function compareContents(a: Content, b: Content, tolerance: number, path: string): Promise<Finding> {
+async function compareContents(a: Content, b: Content, leeway: Leeway, path: string): Promise<Finding> {
+  const { tolerance, mask } = leeway;
   if (a.id !== undefined && a.id === b.id) return undefined;
   if (a.bytes !== undefined && b.bytes !== undefined) {
     if (equalBytes(a.bytes, b.bytes)) return undefined;
-    if (!isGzip(a.bytes)) return (path === STDOUT ? compareStdouts : compareFiles)(a.bytes, b.bytes, tolerance);
+    if (!isGzip(a.bytes)) return (path === STDOUT ? compareStdouts : compareFiles)(a.bytes, b.bytes, tolerance, mask);
   }
   const one = new ByteReader(a.read());
   const other = new ByteReader(b.read());
@@ -105,11 +118,11 @@ async function compareContents(a: Content, b: Content, tolerance: number, path: 
     const [head, otherHead] = await Promise.all(heads);
     const size = Math.max(a.size, b.size);
     if (path === STDOUT && isPythonResult(head) && size <= MAX_LOADED_BYTES)
-      return compareStdouts(await one.read(a.size), await other.read(b.size), tolerance);
+      return compareStdouts(await one.read(a.size), await other.read(b.size), tolerance, mask);
     if (tolerance === 0 || !isGzip(head) || !isGzip(otherHead))
-      return await compareStreams(one, other, tolerance, [a.size, b.size]);
+      return await compareStreams(one, other, leeway, [a.size, b.size]);
     // Equal bytes agree, even if they cannot be unpacked.
-    const finding = await compareGzips(one, other, tolerance, unpackedLimit(size));
+    const finding = await compareGzips(one, other, leeway, unpackedLimit(size));
     return finding === "gzip" && a.size === b.size && (await areEqual(a, b)) ? undefined : finding;
   } catch (error) {
     if (!isLost(error)) throw error;
@@ -122,15 +135,15 @@ async function compareContents(a: Content, b: Content, tolerance: number, path: 
 async function areEqual(a: Content, b: Content): Promise<boolean> {
   const [one, other] = [new ByteReader(a.read()), new ByteReader(b.read())];
   try {
-    return (await compareStreams(one, other, 0)) === undefined;
+    return (await compareStreams(one, other, EXACT)) === undefined;
   } finally {
     await Promise.allSettled([one.close(), other.close()]);
   }
 }
 
-async function compareGzips(a: ByteReader, b: ByteReader, tolerance: number, limit: number): Promise<Finding> {
+async function compareGzips(a: ByteReader, b: ByteReader, leeway: Leeway, limit: number): Promise<Finding> {
   try {
-    return await compareStreams(new ByteReader(gunzip(a, limit)), new ByteReader(gunzip(b, limit)), tolerance);
+    return await compareStreams(new ByteReader(gunzip(a, limit)), new ByteReader(gunzip(b, limit)), leeway);
   } catch (error) {
     if (!(error instanceof UnreadableGzip)) throw error;
     return "gzip";
@@ -141,16 +154,17 @@ async function compareGzips(a: ByteReader, b: ByteReader, tolerance: number, lim
 async function compareStreams(
   a: ByteReader,
   b: ByteReader,
-  tolerance: number,
+  leeway: Leeway,
   sizes?: readonly [number, number],
 ): Promise<Finding> {
+  const { tolerance } = leeway;
   const head = await a.peek(PIECE_BYTES);
   const index = tolerance === 0 ? undefined : indexArrays(head, sizes?.[0]);
   const otherIndex = indexArrays(await b.peek(PIECE_BYTES), sizes?.[1]);
   return worstOfStream(
     index !== undefined && otherIndex !== undefined
       ? arrayPieces(a, b, [index, otherIndex], tolerance)
-      : textPieces(a, b, head.includes(0) ? 0 : tolerance),
+      : textPieces(a, b, head.includes(0) ? EXACT : leeway),
   );
 }
 
@@ -177,22 +191,22 @@ async function* arrayPieces(
       at += length;
     }
   }
-  yield* textPieces(a, b, 0);
+  yield* textPieces(a, b, EXACT);
 }
 
 /** Numbers that agree may differ in length, so both texts are cut after the same count of a separator. */
-async function* textPieces(a: ByteReader, b: ByteReader, tolerance: number): AsyncGenerator<Finding> {
+async function* textPieces(a: ByteReader, b: ByteReader, { tolerance, mask }: Leeway): AsyncGenerator<Finding> {
   for (;;) {
     const ahead = await a.peek(2 * PIECE_BYTES);
     const theirs = await b.peek(4 * PIECE_BYTES);
     if (ahead.length < 2 * PIECE_BYTES) {
-      yield theirs.length < 4 * PIECE_BYTES ? compareFiles(ahead, theirs, tolerance) : "words";
+      yield theirs.length < 4 * PIECE_BYTES ? compareFiles(ahead, theirs, tolerance, mask) : "words";
       return;
     }
     const own = ahead.subarray(0, PIECE_BYTES);
     const separator = tolerance === 0 ? undefined : SEPARATORS.find((byte) => own.includes(byte));
     const [length, otherLength] = separator === undefined ? [own.length, own.length] : cutsAt(separator, own, theirs);
-    yield length === 0 ? "words" : compareFiles(await a.read(length), await b.read(otherLength), tolerance);
+    yield length === 0 ? "words" : compareFiles(await a.read(length), await b.read(otherLength), tolerance, mask);
   }
 }
 

@@ -1,6 +1,7 @@
 /** Compares two contents that are in memory. See docs/reference/verification.md, "How results are compared". */
 import { equalBytes } from "@conun/vm";
 import { type FloatArray, readArrays } from "./arrays.ts";
+import { type ClockMask, KEEP_READINGS } from "./clock-readings.ts";
 import { type Column, columnOf, holdsVectors, type Numbers, scaleOf } from "./columns.ts";
 import { type Finding, worstOf } from "./finding.ts";
 import { compareNumbers, type Written } from "./numbers.ts";
@@ -25,18 +26,18 @@ function lazy<T>(compute: () => T): () => T {
 const sharedScale = (floats: () => readonly (readonly Numbers[])[]): Scale =>
   lazy(() => Math.min(...floats().map(scaleOf)));
 
-export function compareStdouts(a: Uint8Array, b: Uint8Array, tolerance: number): Finding {
+export function compareStdouts(a: Uint8Array, b: Uint8Array, tolerance: number, mask?: ClockMask): Finding {
   const one = checkedSections(a);
   const other = checkedSections(b);
   // Otherwise a member could add unchecked text to the output of any program.
-  if (one === undefined || other === undefined) return compareFiles(a, b, tolerance);
+  if (one === undefined || other === undefined) return compareFiles(a, b, tolerance, mask);
   if (one.length !== other.length) return "words";
   const scale = sharedScale(() => [floatsOfPython(one), floatsOfPython(other)]);
   return worstOf(one.length, (i) => {
     const section = one[i] as Uint8Array | number;
     const theirs = other[i] as Uint8Array | number;
     if (typeof section === "number" || typeof theirs === "number") return section === theirs ? undefined : "words";
-    return compareFiles(section, theirs, i > 0 && readArrays(section) === undefined ? 0 : tolerance, scale);
+    return compareFiles(section, theirs, i > 0 && readArrays(section) === undefined ? 0 : tolerance, mask, scale);
   });
 }
 
@@ -47,7 +48,13 @@ function floatsOfPython([answer, ...sections]: readonly [Uint8Array, ...(Uint8Ar
   return [decimalsIn(textOf(answer)?.split(NUMBER) ?? []), ...arrays];
 }
 
-export function compareFiles(a: Uint8Array, b: Uint8Array, tolerance: number, scale?: Scale): Finding {
+export function compareFiles(
+  a: Uint8Array,
+  b: Uint8Array,
+  tolerance: number,
+  mask: ClockMask = KEEP_READINGS,
+  scale?: Scale,
+): Finding {
   if (equalBytes(a, b)) return undefined;
   if (tolerance === 0) return "bytes";
   const [one, other] = [readArrays(a), readArrays(b)];
@@ -61,7 +68,8 @@ export function compareFiles(a: Uint8Array, b: Uint8Array, tolerance: number, sc
     });
   }
   const [text, otherText] = [textOf(a), textOf(b)];
-  return text === undefined || otherText === undefined ? "bytes" : compareTexts(text, otherText, tolerance, scale);
+  if (text === undefined || otherText === undefined) return "bytes";
+  return compareTexts(mask(text), mask(otherText), tolerance, scale);
 }
 
 function textOf(bytes: Uint8Array): string | undefined {
