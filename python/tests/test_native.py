@@ -103,8 +103,7 @@ class Native(unittest.TestCase):
         parcel = Parcel(lambda size: (re.compile("a+"), bytes(size)), [(1,), (2**23,)], is_native=True)
         trusting = dataclasses.replace(parcel.decoder, allow_pickle=True)
         outputs = outputs_of(parcel)
-        # A failure stops a job at its trial. Only a success returns a large output.
-        self.assertEqual([outcome == "ok" for outcome, _ in outputs], [False, True])
+        self.assertEqual([outcome == "ok" for outcome, _ in outputs], [False, False])
         for size, output in zip([1, 2**23], outputs, strict=True):
             failure, _ = answer_of(0, *output, parcel.decoder)
             self.assertIn("A Pattern cannot come back", str(failure))

@@ -15,8 +15,6 @@ from .values import MARK, Encoder, encoded
 
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
-# Of the 10 MiB that a failed container task returns, its log takes a part.
-MAX_FAILED_BYTES = 8 * 2**20
 _is_prepared = False
 
 
@@ -54,8 +52,8 @@ def kept(result: Any) -> tuple[Any, list[bytes]]:
 
 def write_answer(
     file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any], is_marked: bool = True
-) -> int:
-    """Returns its size. is_marked: also without sections and messages, which another run in a container may have."""
+) -> None:
+    """is_marked: also without sections and messages, which another run in a container may have."""
     answer = json.dumps([value, words, ""], separators=(",", ":")).encode()
     parts = [answer, *sections]
     sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
@@ -63,7 +61,6 @@ def write_answer(
         parts = [f"{MARK} {sizes}\n".encode(), *parts, json.dumps(messages, separators=(",", ":")).encode()]
     file.writelines(parts)
     file.flush()
-    return sum(map(len, parts))
 
 
 def prepare_process() -> None:
@@ -83,7 +80,6 @@ def main(script: str, redirect: Any = None) -> None:
     """redirect: captures further output, until its result is closed."""
     stdout = sys.stdout
     value = words = None
-    is_kept = False
     sections: list[bytes] = []
     redirection = redirect and redirect()
     prepare_process()
@@ -107,7 +103,6 @@ def main(script: str, redirect: Any = None) -> None:
         except TypeError:
             if redirect and not ALLOW_PICKLE:
                 value, sections = kept(result)
-                is_kept = value is not None
             raise
         sections = encoder.sections
         for loss in encoder.losses:
@@ -122,6 +117,5 @@ def main(script: str, redirect: Any = None) -> None:
     if redirection:
         redirection.close()
     stdout.flush()
-    size = write_answer(stdout.buffer, value, words, sections, capturing.take(), is_marked=bool(redirect))
-    # A failure stops a job at its trial, but workers would cut a large output.
-    sys.exit(None if is_kept and size > MAX_FAILED_BYTES else words)
+    write_answer(stdout.buffer, value, words, sections, capturing.take(), is_marked=bool(redirect))
+    sys.exit(words)
