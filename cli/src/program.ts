@@ -33,6 +33,12 @@ const FOLDER =
 const numberOrName = (text: string): number | string =>
   /^\d+$/.test(text) ? whole(0, Number.MAX_SAFE_INTEGER)(text) : text;
 
+const saveFiles = (): Option =>
+  new Option(
+    "--save-files <folder>",
+    "like --stream, but also save the files that tasks of your own job in a pool or a trusted lab write",
+  ).implies({ stream: true });
+
 /**
  * Builds the command line. Every action ends when the signal aborts.
  *
@@ -116,6 +122,7 @@ export function createProgram(
         "like --stream, but print the results of the local trial run first, and post only after `y` on standard input",
       ).implies({ stream: true }),
     )
+    .addOption(saveFiles())
     .addOption(new Option("--append <stream>", "with --stream, take further tasks on standard input").hideHelp())
     .addOption(
       new Option("--post-early", "like --review, but do not wait for local trial tasks that take long").implies({
@@ -162,6 +169,7 @@ export function createProgram(
         ["out", "join", "revealed"],
       ),
     )
+    .addOption(saveFiles())
     .action(act(async () => survivingOutages((await import("./commands/job/get.ts")).getCommand)));
   const retry = addFollowing(addPosting(job.command("retry")))
     .description("repost a job's tasks that have no result, and merge the new results with the others")

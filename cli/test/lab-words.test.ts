@@ -7,7 +7,6 @@ import { withInputNumbers, withInputsNamed } from "../src/commands/job/record/ta
 import { describeRepost } from "../src/commands/job/reposts.ts";
 import { left } from "../src/commands/job/results/collect.ts";
 import { tasksFailed } from "../src/commands/job/results/results.ts";
-import { fileWarning } from "../src/commands/job/stream-events.ts";
 import { runNotes } from "../src/commands/job/track/run-notes.ts";
 import { segmentsText } from "../src/commands/job/track/segments.ts";
 import { StepsProgress } from "../src/commands/pipeline/progress.ts";
@@ -108,11 +107,5 @@ describe("messages about a job", () => {
     const machines = [{ running: [{ jobId: "0x1", tasks: 2 }] }, { running: [{ jobId: "0x2", tasks: 5 }] }];
     expect(withUnclaimedRunning(job, machines).tasks).to.include({ waiting: 1, running: 2 });
     expect(withUnclaimedRunning({ ...job, children: [{ tasks }] }, machines).tasks).to.eql(tasks);
-  });
-
-  it("show no placeholder for a job that has no id yet", () => {
-    const notes = [];
-    fileWarning({ out: { note: (line) => notes.push(line) } })({ stored: { files: new Map([["a.txt", 1]]) } });
-    expect(notes.join()).to.contain("job get` and the job's id").and.not.contain("JOB");
   });
 });

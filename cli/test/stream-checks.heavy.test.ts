@@ -29,7 +29,7 @@ describe("the results that --stream prints for a job in a pool", function () {
     };
     const context = { config: {}, out, signal: new AbortController().signal };
     const job = await scene.post(scripts, 3);
-    await Promise.race([tellResults(context, scene.conun, job, { final: true }, () => undefined), scene.lab.failed]);
+    await Promise.race([tellResults(context, scene.conun, job, { final: true }, undefined), scene.lab.failed]);
   }
 
   it("include none that is disputed", async () => {

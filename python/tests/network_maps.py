@@ -81,11 +81,11 @@ class Maps(unittest.TestCase):
                 break
         self.assertRegex(shown.getvalue(), "(?s)measuring continues.*job 0x")
 
-    def test_files_that_the_function_writes_get_a_warning(self):
+    def test_a_function_that_writes_a_file_is_not_posted_to_strangers(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
-        with contextlib.redirect_stderr(io.StringIO()) as shown:
-            self.assertEqual(list(conun.map(lambda x: Path("o.csv").write_text(x), ["ab"], progress=False)), [2])
-        self.assertEqual(shown.getvalue().count('a task wrote the file "o.csv"'), 1, shown.getvalue())
+        results = conun.map(lambda x: Path("o.csv").write_text(x), ["ab"], progress=False)
+        self.refusal(conun.TaskFailed, "wrote the file 'o.csv'.*Return the data", results)
+        self.assertEqual(os.listdir(), [])
 
     def test_a_function_that_always_fails_is_not_posted(self):
         self.refusal(conun.TaskFailed, "ZeroDivisionError", conun.map(lambda x: 1 / x, [0]))

@@ -18,6 +18,11 @@ describe("a native map that declares no packages", function () {
     expect(stdout).to.equal("[3000000]\n");
   });
 
+  it("runs the guide's example that writes files", async () => {
+    const [{ stdout }] = await python.examples("python written");
+    expect(stdout).to.equal("16\n");
+  });
+
   it("runs the guide's example with an initializer and returned models", async () => {
     const [{ stdout }] = await python.examples("python models");
     expect(stdout).to.equal("[6, 38, 100]\n");

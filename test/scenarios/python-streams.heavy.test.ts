@@ -27,6 +27,11 @@ describeWithEngines("Python's task streams in a trusted lab", function () {
     expect(log).to.match(/^Ran [1-9]/m);
   });
 
+  it("bring back the files that functions write", async () => {
+    const { log } = await python("-m", "unittest", "discover", at("python/tests"), "network_written_files.py");
+    expect(log).to.contain("Ran 3 tests");
+  });
+
   it("run the Optuna example", async () => {
     const { out, log } = await python(at("examples/optuna/tune.py"), "60");
     // An oven that stays cold is 160 degrees off, and one at full power over 100.

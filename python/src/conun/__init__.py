@@ -1,6 +1,14 @@
 """Runs a function on many inputs, on the CONUN market: `for result in conun.map(simulate, range(1000))`."""
 
-from .errors import CannotTravel, ConunError, ResultMayDiffer, ResultReplaced, TaskFailed, UnreadableResult
+from .errors import (
+    CannotTravel,
+    ConunError,
+    FilesNotPlaced,
+    ResultMayDiffer,
+    ResultReplaced,
+    TaskFailed,
+    UnreadableResult,
+)
 from .executor import Executor
 from .joblib_hook import register_backend
 from .mapping import attach, map
@@ -12,6 +20,7 @@ __all__ = [
     "ConunError",
     "Executor",
     "File",
+    "FilesNotPlaced",
     "ResultMayDiffer",
     "ResultReplaced",
     "Results",

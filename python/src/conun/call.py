@@ -10,6 +10,7 @@ from typing import Any
 
 from .capturing import Captured
 from .errors import CannotTravel
+from .placing import Origin
 from .settings import interpreter_settings
 
 
@@ -20,6 +21,7 @@ class CallFuture(Future[Any]):
         super().__init__()
         # Whether a value waits for the end of the job, when a wrong one has been replaced.
         self.waits_for_checks = False
+        self.origin = Origin.now()
         self._on_interrupt = on_interrupt
         self._ending = threading.Lock()
 

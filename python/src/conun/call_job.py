@@ -6,7 +6,7 @@ import functools
 import sys
 import threading
 import weakref
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from .appending import Appender
@@ -19,6 +19,7 @@ from .display import Display
 from .errors import TaskFailed
 from .job_name import name_flags
 from .packer import Packer, packing
+from .placing import Origin
 from .run import Choices, Run
 
 
@@ -102,7 +103,8 @@ class CallJob:
                 allow_pickle=options.allow_pickle,
             )
             on_replaced = functools.partial(shared.delivery.replace, self._correctable)
-            self._run = Run(parcel, choices, packer.caller, on_replaced)
+            origin_of = functools.partial(origin_among, self._correctable)
+            self._run = Run(parcel, choices, packer.caller, on_replaced, origin_of)
             command = self._run.start()
         assert command
         return self._run, command
@@ -200,6 +202,11 @@ class CallJob:
             index, error = run.unserved.popleft()
             if future := self._futures.pop(index, None):
                 future.fail(error)
+
+
+def origin_among(futures: Mapping[int, CallFuture], index: int) -> Origin | None:
+    future = futures.get(index)
+    return future.origin if future and not future.cancelled() else None
 
 
 def may_fork(submitters: Iterable[int]) -> bool:

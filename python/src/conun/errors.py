@@ -48,6 +48,13 @@ class UnreadableResult(TaskFailed):
     """Something has come for input `index` that cannot be made a value here."""
 
 
+class FilesNotPlaced(TaskFailed):
+    """The function has returned on input `index`, but a file that it wrote has not got its place on this machine."""
+
+    # What it has returned.
+    value: object = None
+
+
 class ResultMayDiffer(UserWarning):
     """Tasks may not give what the function gives in this process."""
 

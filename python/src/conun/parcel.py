@@ -26,6 +26,7 @@ from .library_settings import describe_library_settings, describe_warning_filter
 from .local_paths import describe_local_paths
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
+from .named_folders import NamedFolders
 from .native_script import header_models, native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS
@@ -97,6 +98,7 @@ class Parcel:
         needs, size = self._needs, len(self._function)
         is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         self._is_inline = is_small and not self.keeps_process
+        self.folders = NamedFolders(texts_in(needs.definitions, [self._function]), bool(self.files))
         self.inputs = [self.input_of(seed, one) for seed, one in zip(seeds, pickles, strict=True)]
         self._first_inputs = list(zip(seeds, pickles[:TRIAL_INPUTS], strict=False))
         self.decoder = Decoder(needs.own, needs.classes)
@@ -125,7 +127,7 @@ class Parcel:
         ]
 
     def input_of(self, seed: bytes, pickled: bytes) -> bytes:
-        return seed + (self._function if self._is_inline else b"") + pickled
+        return seed + (self._function if self._is_inline else b"") + pickled + self.folders.describe(pickled)
 
     def program_parts(self) -> set[Hashable]:
         """Any program that has all of these can run the tasks."""

@@ -17,9 +17,11 @@ from .errors import Caller, ConunError, ResultReplaced, TaskFailed
 from .messages import Messenger
 from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
+from .placing import Origin
 from .receiving import answer_of, as_text, error_of, is_unreturnable, log_without
 from .trial import Trial
 from .verdict import describe_difference, obstacle_in
+from .written_files import WrittenFiles, require_no_files
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,6 +70,7 @@ class Run:
         choices: Choices,
         caller: Caller,
         on_replaced: Callable[[int, Any], str | None] = in_results,
+        origin_of: Callable[[int], Origin | None] | None = None,
     ) -> None:
         self._work, self._choices, self._caller, self._on_replaced = work, choices, caller, on_replaced
         self._display = choices.display
@@ -96,6 +99,8 @@ class Run:
             self._decoder = Decoder({"__main__", *own_modules()}, {}, {"__main__"})
         else:
             self.total, self._decoder = len(work.inputs), work.decoder
+        sent, named = (None, set()) if isinstance(work, Posted) else (work.files, work.folders.texts)
+        self._files = WrittenFiles(sent, named, origin_of, self._display.note)
         self._messenger = Messenger(self._decoder, caller)
         self.cost: Cost | None = None
         self.status = ""
@@ -132,6 +137,7 @@ class Run:
         if Trial.is_child:
             raise ConunError("A task cannot start a map of its own.")
         if self.total and not self._is_stopped:
+            self._files.begin(is_new_job=isinstance(self._work, Parcel))
             self._command = Command(self._arguments)
             if isinstance(self._work, Parcel) and self._choices.trial_seconds:
                 self._trial = Trial(self._work, self._choices.trial_seconds, self._command.wake)
@@ -141,12 +147,12 @@ class Run:
     def _arguments(self, folder: Path) -> list[str]:
         choices = self._choices
         if isinstance(self._work, Posted):
-            return ["get", self._work.job, "--early", *choices.flags]
+            return ["get", self._work.job, "--early", self._files.flag, *choices.flags]
         review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
         is_reviewed = choices.trial_seconds or choices.stops_at
         has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
-        return ["map", *written, "--early", *choices.flags, *([review] if is_reviewed else [])]
+        return ["map", *written, "--early", self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
 
     def append(self, command: Command, stdin: bytes) -> None:
         """Adds a task, whose index is the `total` so far."""
@@ -214,6 +220,7 @@ class Run:
                 index, answer = taken
                 value, messages = answer_of(index, *answer, self._decoder)
                 self._display.make_room()
+                value = self._files.place(index, value, messages)
                 try:
                     self._messenger.show(messages)
                 except Warning as warning:
@@ -312,10 +319,13 @@ class Run:
                     if "log" in event:
                         self._logs[index] = as_text(event["log"])
                     pieces = self._pieces.pop(index, [])
-                    self._arrived(index, outcome, b"".join(pieces) if "pieces" in event else base64.b64decode(output))
+                    printed = b"".join(pieces) if "pieces" in event else base64.b64decode(output)
+                    self._arrived(index, outcome, printed, self._files.add(index, event.get("files")))
                 case {"event": "piece", "index": index, "number": number, "stdoutBase64": piece}:
                     self._pieces.setdefault(index, [])[number:] = [base64.b64decode(piece)]
                 case {"event": "trial", "results": results}:
+                    if self._choices.raises:
+                        require_no_files(event)
                     self._tried_here(command, results, event.get("running"))
                 case {"event": "attached", "imports": paths}:
                     self._decoder.importable.update(module_of(Path(path)) for path in paths)
@@ -375,12 +385,12 @@ class Run:
                 failure.add_note("It failed in the sandbox on this machine; no budget was used.")
                 raise failure
 
-    def _arrived(self, index: int, outcome: str, output: bytes) -> None:
+    def _arrived(self, index: int, outcome: str, output: bytes, has_other_files: bool) -> None:
         if self._tried is not None and self._awaited and index in self._awaited:
             self._awaited.remove(index)
             self._tried[index] = outcome, output
-        if self._arrivals.add(index, (outcome, output)):
-            self.replaced[index], _ = answer_of(index, outcome, output, self._decoder)
+        if self._arrivals.add(index, (outcome, output)) or has_other_files:
+            self.replaced[index] = self._files.place(index, *answer_of(index, outcome, output, self._decoder))
             if advice := self._on_replaced(index, self.replaced[index]):
                 words = f"The result of input {index} in job {self.job} was wrong: {advice}."
                 warnings.warn(words, ResultReplaced, stacklevel=1)

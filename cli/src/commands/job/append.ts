@@ -15,7 +15,7 @@ import { repostOptions } from "./reposts.ts";
 import { waitFor } from "./results/collect.ts";
 import { disputedFailure } from "./results/guarantee.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
-import { fileWarning, progressEvents, tell, tellResult, usageFields } from "./stream-events.ts";
+import { progressEvents, tell, tellResult, usageFields } from "./stream-events.ts";
 import type { Reader } from "./stream-reader.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { showRun } from "./track/run.ts";
@@ -51,6 +51,8 @@ interface Appending {
   readonly first: Job;
   readonly link: Link;
   readonly reader: Reader;
+  /** The folder below which the files of tasks are saved. */
+  readonly saveIn: string | undefined;
   /** Called as soon as the reader may append. */
   readonly announce: () => Promise<void>;
 }
@@ -64,7 +66,6 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
   // Plans and verdicts would repeat every few seconds.
   const note: Context["out"]["note"] = (line, kind) => void (kind === undefined && context.out.note(line));
   const quiet = { ...context, yes: true, out: { ...context.out, note } };
-  const warnOfFiles = fileWarning(context);
   const announced = Promise.withResolvers<void>();
   let total: RunSummary | undefined;
   const engine = new StreamEngine({
@@ -82,10 +83,7 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
       return summary;
     },
     onPosted: (job) => void (job !== first && tell(context, { event: "sealed", jobId: job.id })),
-    onResult: (result) => {
-      warnOfFiles(result);
-      return tellResult({ ...context, signal }, result);
-    },
+    onResult: (result) => tellResult({ ...context, signal }, result, parts.saveIn),
     onFailed: (index, cause) => {
       const { code, message, hint } = describeError(cause);
       if (!signal.aborted) void tell(context, { event: "failed", index, error: { ok: false, code, message, hint } });

@@ -7,19 +7,27 @@ import { ownAddress } from "../wallet.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
 import { tellResults } from "./stream.ts";
-import { fileWarning, tell } from "./stream-events.ts";
+import { tell } from "./stream-events.ts";
+import { type SaveOptions, savingFolder } from "./stream-files.ts";
 import { watchReader } from "./stream-reader.ts";
 import type { RunSettings } from "./track/run.ts";
 
 /** `conun job get --stream`: the events of `job map --stream`. The job keeps running if standard input closes. */
-export async function streamJob(given: Context, conun: Conun, job: Job, options: RunSettings): Promise<void> {
+export async function streamJob(
+  given: Context,
+  conun: Conun,
+  job: Job,
+  options: RunSettings & SaveOptions,
+): Promise<void> {
   using reader = watchReader();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   const { imports = [] } = await readRecord(job.id);
-  const guarantee = guaranteeText(await job.guarantee(context), job.spec, await readNames(job.client, context.signal));
+  const names = await readNames(job.client, context.signal);
+  const guarantee = guaranteeText(await job.guarantee(context), job.spec, names);
   const { pool } = decodeExtension(job.spec);
   const own = conun.address ?? (await ownAddress(context).catch(() => undefined));
   const ours = sameAddress(own, job.spec.requester);
   await tell(context, { event: "attached", jobId: job.id, imports, guarantee, pool, ours });
-  await tellResults(context, conun, job, { ...options, final: true }, fileWarning(context));
+  const saveIn = ours ? savingFolder(options, job.spec, names.directory?.trusted === true) : undefined;
+  await tellResults(context, conun, job, { ...options, final: true }, saveIn);
 }

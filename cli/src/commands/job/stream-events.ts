@@ -1,34 +1,16 @@
 /** The lines of JSON that a command with `--stream` writes. */
 
-import type { JobId, TaskResult } from "@conun/sdk";
+import type { TaskResult } from "@conun/sdk";
 import { threadHoursOf } from "@conun/sdk/internal";
+import { isLost } from "@conun/sdk/internal/node";
 import type { StreamResult } from "@conun/sdk/node";
-import { printableName } from "@conun/vm/internal";
-import { splitOutput } from "@conun/vm/pack";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
-import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
 import type { ProgressBar } from "../../output/progress.ts";
-import { getCommandText } from "./job-id.ts";
 import { outcome } from "./results/results.ts";
-import { outputFields } from "./stream-output.ts";
-
-/** Warns once of a result with files: events carry only what a task printed. */
-export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output" | "stored">, jobId?: JobId) => void {
-  let hasWarned = false;
-  return ({ output, stored }, jobId) => {
-    const [name] = hasWarned ? [] : (stored ?? splitOutput(output)).files.keys();
-    if (name === undefined) return;
-    hasWarned = true;
-    // A local trial comes before the job has an id.
-    const get = jobId === undefined ? `\`${COMMAND} job get\` and the job's id` : getCommandText(jobId, undefined);
-    const advice = `return or print the data instead, or download the files with ${get}`;
-    out.note(
-      `warning: a task wrote the file "${printableName(name)}", but files are not delivered with the results; ${advice}`,
-    );
-  };
-}
+import { writtenFiles } from "./stream-files.ts";
+import { LOST_OUTPUT, outputFields } from "./stream-output.ts";
 
 export function resultFields(
   index: number,
@@ -46,9 +28,14 @@ export const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>)
 export const usageFields = (context: Context, spent: bigint): { readonly threadHours?: number } =>
   wordsFor(context).isLab ? { threadHours: threadHoursOf(spent) } : {};
 
-export async function tellResult(context: Context, result: StreamResult): Promise<void> {
+/** @param saveIn The folder below which its files are saved. */
+export async function tellResult(context: Context, result: StreamResult, saveIn: string | undefined): Promise<void> {
   const output = await outputFields(result, (event) => tell(context, event), context.signal);
-  await tell(context, { event: "result", ...resultFields(result.index, result), ...output });
+  const written = await writtenFiles(context, result, saveIn).then(
+    (files) => ({ files }),
+    (error: unknown) => (isLost(error) ? LOST_OUTPUT : Promise.reject(error)),
+  );
+  await tell(context, { event: "result", ...resultFields(result.index, result), ...output, ...written });
 }
 
 export const progressEvents = (context: Context): ProgressBar => ({

@@ -19,6 +19,12 @@ export interface OutputFields {
   readonly log?: string;
 }
 
+export const LOST_OUTPUT: OutputFields = {
+  stdoutBase64: "",
+  outcome: `trap: ${UNDELIVERED}`,
+  log: "Its output is not in storage: it has expired or was freed, or its worker never stored it.",
+};
+
 /** Downloads a task's standard output if it is stored. A large one is first sent as `piece` events. */
 export async function outputFields(
   { index, output, stored }: Pick<TaskResult, "index" | "output" | "stored">,
@@ -43,8 +49,7 @@ export async function outputFields(
     }
   } catch (error) {
     if (!isLost(error)) throw error;
-    const log = "Its output is not in storage: it has expired or was freed, or its worker never stored it.";
-    return { stdoutBase64: "", outcome: `trap: ${UNDELIVERED}`, log };
+    return LOST_OUTPUT;
   }
   return isWhole ? { stdoutBase64: base64Of(Buffer.concat(whole)) } : { stdoutBase64: "", pieces };
 }

@@ -30,7 +30,8 @@ import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
-import { fileWarning, progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
+import { progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
+import { type SaveOptions, savingFolder } from "./stream-files.ts";
 import { base64Of } from "./stream-output.ts";
 import { watchReader } from "./stream-reader.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -40,6 +41,7 @@ import { type RunSettings, showRun } from "./track/run.ts";
 
 type StreamOptions = AppendOptions &
   InputSource &
+  SaveOptions &
   SourceOptions &
   ContainerOptions & { readonly review?: boolean; readonly postEarly?: boolean };
 
@@ -62,16 +64,20 @@ export async function streamCommand(given: Context, program: string, options: St
     const loaded = await load(conun);
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
-    const warnOfFiles = fileWarning(context);
-    const review: JobOrder["review"] = async ({ tried = [], trial }) => {
-      for (const one of tried) warnOfFiles(one);
+    const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {
       if (options.review !== true) return;
+      const written = tried.flatMap((one) => [...splitOutput(one.output).files.keys()].map((name) => [one.task, name]));
+      const { directory } = written.length > 0 ? await readNames(conun.client, context.signal) : {};
+      const unsaved = savingFolder(options, spec, directory?.trusted === true) === undefined ? written : [];
       const results = tried.map((one) => ({
         ...resultFields(one.task, { ...one, trap: trapOf(one) }),
         stdoutBase64: base64Of(splitOutput(one.output).stdout),
       }));
       const running = trial && [...trial.running.keys()];
-      await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results, running })]);
+      await Promise.all([
+        reader.approval(context.signal),
+        tell(context, { event: "trial", results, running, unsaved }),
+      ]);
     };
     let hasTrial = false;
     const onTrial = (): void => {
@@ -103,6 +109,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const trusted =
       ((options.check ?? options.confidence) === undefined && trustedPoolIn(names.directory, job.spec) !== undefined) ||
       undefined;
+    const saveIn = savingFolder(options, job.spec, names.directory?.trusted === true);
     const announce = async (): Promise<void> => {
       // The reader may end this command as soon as it has the id.
       await updateRecord(job.id, { ...namesOf(program, options), imports }).finally(() =>
@@ -111,7 +118,11 @@ export async function streamCommand(given: Context, program: string, options: St
       await forgetCheckpoint(inputs, program);
     };
     if (link !== undefined) {
-      isComplete = await appendTo(given, { conun, program: staged, first: job, link, reader, announce }, options);
+      isComplete = await appendTo(
+        given,
+        { conun, program: staged, first: job, link, reader, saveIn, announce },
+        options,
+      );
       return;
     }
     await announce();
@@ -119,7 +130,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
     const repost = { ...repostOptions(context, options), onRepost };
     try {
-      await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, warnOfFiles);
+      await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, saveIn);
       isComplete = true;
     } catch (error) {
       if (!reader.gone.aborted) throw error;
@@ -142,7 +153,7 @@ export async function tellResults(
   conun: Conun,
   job: Job,
   options: RunSettings,
-  onResult: (result: TaskResult, jobId: JobId) => void,
+  saveIn: string | undefined,
 ): Promise<void> {
   const told = new Set<number>();
   const warn = warnOnce(context);
@@ -156,8 +167,7 @@ export async function tellResults(
     if (result.checkpoint !== undefined) warn(checkpointNotice(job.id));
     // The reader would use it before it sees the error.
     if (isDisputed && result.doubt === "unverified") return;
-    onResult(result, job.id);
-    await tellResult(context, result);
+    await tellResult(context, result, saveIn);
   };
   // Without fraud proofs, no result changes while the job closes.
   const complete = async (): Promise<void> => {

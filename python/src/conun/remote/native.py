@@ -12,6 +12,7 @@ from .capturing import messages, show_all_live
 from .descriptors import Descriptors, flush
 from .journal import Journal
 from .loading import preload
+from .writing import writes
 
 ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
 # A task that is its child runs in a fork.
@@ -23,6 +24,7 @@ def setup(script: str) -> Iterator[None]:
     """Around the imports, which run once for all tasks of a container. What they print goes to standard error."""
     reserved = os.dup(1)
     os.dup2(2, 1)
+    writes.watch()
     yield
     preload(script)
     import_encoders()

@@ -12,6 +12,7 @@ from .loading import load_call
 from .parts import Unchecked
 from .preferences import ALLOW_PICKLE, HAS_SECTIONS
 from .values import MARK, Encoder, encoded
+from .writing import writes
 
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
@@ -83,10 +84,12 @@ def main(script: str, redirect: Any = None) -> None:
     sections: list[bytes] = []
     redirection = redirect and redirect()
     prepare_process()
+    writes.watch()
     capturing.start()
     try:
         function, arguments = load_call(script)
         own = own_names()
+        writes.start(own)
         # In the sandbox, the comparison would count against a step limit that the user may have set.
         if redirect:
             observer.start(own)
@@ -113,6 +116,7 @@ def main(script: str, redirect: Any = None) -> None:
         lines = [f'  File "{code.co_filename}", line {line}, in {code.co_name}\n' for code, line in places]
         theirs = [line for line in lines if "conun/remote" not in line]
         words = f"{''.join(theirs[-LAST_FRAMES:])}{type(error).__name__}: {error}"
+    writes.finish()
     capturing.stop()
     if redirection:
         redirection.close()
