@@ -16,6 +16,7 @@ from snakemake.settings import types
 from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows
 
+from conun.placing import Placer
 from snakemake_executor_plugin_conun import Executor, ExecutorSettings
 from snakemake_executor_plugin_conun.paths import sent_inputs
 from snakemake_executor_plugin_conun.resources import model_flags, resource_flags
@@ -173,7 +174,7 @@ class Plugin(unittest.TestCase):
             Path("result", name).touch()
         for outputs in [[directory("a")], ["a", "b"]]:
             with self.assertRaisesRegex(WorkflowError, "did not return"):
-                take_outputs(Path("result"), Declared(named("outputs", outputs), {}))
+                take_outputs(Path("result"), Declared(named("outputs", outputs), {}), Placer(print))
         declared = Declared(named("outputs", ["a"]), named("logs", ["log"]))
         take_outputs(Path("result"), declared)
         take_logs(Path("result"), declared)

@@ -10,11 +10,11 @@ from snakemake.settings.types import ExecutionSettings
 from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows
 
+from conun.placing import KEPT
 from snakemake_executor_plugin_conun import mentions
 from snakemake_executor_plugin_conun.links import restore_links
 from snakemake_executor_plugin_conun.results import Declared
-from snakemake_executor_plugin_conun.session import RequestFailed
-from snakemake_executor_plugin_conun.undeclared import Expected, take_undeclared
+from snakemake_executor_plugin_conun.session import RequestFailed, Session
 
 
 class Files(Workflows):
@@ -26,6 +26,14 @@ class Files(Workflows):
         self.write("Snakefile", "\n    ".join(["rule one:", f'output: "{output}"', *lines]))
         self.snakemake()
         return Path(output).read_text().split()
+
+    def failure(self, *lines):
+        with mock.patch.object(logger, "error") as error, self.assertRaises(WorkflowError):
+            self.rule(*lines)
+        return str(error.call_args_list)
+
+    def kept(self):
+        return sorted(path.read_text() for path in Path(KEPT).glob("*/**/*") if path.is_file())
 
     def warned(self):
         return " ".join(call.args[0] for call in self.warnings.call_args_list)
@@ -52,7 +60,7 @@ class Sent(Files):
         command = 'shell: "(stat -c %Y a.bam a.bam.bai copy; readlink link) > {output}"'
         found = self.rule('input: "a.bam", "link", "copy"', command)
         self.assertEqual(found, ["4000000000", "100000000", "200000000", "a.bam"])
-        self.assertNotIn("also wrote", self.warned())
+        self.assertFalse(Path(KEPT).exists())
 
     def test_named_files_folders_and_patterns_are_sent_and_nothing_else(self):
         for name in ["a.txt", "b c.txt", "secret", "set/x", "tables/1.csv", "tables/1.tsv", "out/earlier"]:
@@ -64,7 +72,7 @@ class Sent(Files):
         self.assertEqual(found, ["./a.txt", "./b", "c.txt", "./set/x", "./tables/1.csv"])
         self.assertNotIn(elsewhere.name, self.sent_paths)
         self.assertIn("also gets a.txt, b c.txt, set/x, tables/1.csv, which its rule names", self.warned())
-        self.assertNotIn("also wrote", self.warned())
+        self.assertFalse(Path(KEPT).exists())
 
     def test_a_large_folder_is_not_sent_and_the_user_hears_of_it(self):
         self.write("set/x", "large")
@@ -107,8 +115,23 @@ class Sent(Files):
     def test_a_file_that_is_also_sent_with_its_folder_does_not_count_as_written(self):
         self.write("scripts/tool.sh", "")
         os.utime("scripts/tool.sh", (1e9, 1e9))
-        self.rule('input: "scripts/tool.sh"', 'shell: "touch {output}"')
-        self.assertNotIn("also wrote", self.warned())
+        self.rule('input: "scripts/tool.sh"', 'shell: "touch {output}; printf mine > $OLDPWD/scripts/tool.sh"')
+        self.assertEqual(Path("scripts/tool.sh").read_text(), "mine")
+
+    def test_a_comment_sends_no_file(self):
+        self.write("patients.csv", "")
+        self.write("used.csv", "")
+        self.write("look.py", """'''Not "patients.csv".'''\n# Never read "patients.csv" here.\nopen("used.csv")""")
+        self.write("look.R", 'read.csv("used.csv")  # not "patients.csv"')
+        self.write("look.sh", "echo $# 'used.csv' # not 'patients.csv'")
+        self.write("look.jl", '#= not\n"patients.csv" =#\nread("used.csv")')
+        scripts = [f'script: "look.{ending}"' for ending in ("py", "R", "sh", "jl")]
+        block = 'run:\n        "patients.csv"\n        shell("cat used.csv # patients.csv")'
+        for code in [*scripts, 'shell: "cat used.csv # patients.csv, or run snakemake"', block]:
+            self.sent_paths.clear()
+            self.failures = [RequestFailed("TASKS_FAILED", "")]
+            self.failure(code)
+            self.assertEqual([Path(path).name for path in self.sent_paths if path.endswith(".csv")], ["used.csv"], code)
 
     def test_a_failed_job_names_the_unsent_files_beside_its_inputs(self):
         for name in ["g.fa", "g.fa.fai", "g.fa.mmi", "other.mmi"]:
@@ -184,15 +207,72 @@ class Returned(Files):
         [kept] = Path(".snakemake/scripts").glob("*.main.sh")
         self.assertRegex(kept.read_text(), "(?s)snakemake_output.*touch out/result")
 
-    def test_files_beside_the_outputs_and_named_ones_come_back(self):
+    def test_undeclared_files_come_back_from_anywhere_in_the_working_folder(self):
         self.write("count", "1")
+        self.write("there/other", "")
         command = (
-            "(cat count; echo 2) > new; mv new count; cd out; mkdir more; touch result more/$RANDOM ../unnamed$RANDOM"
+            "(cat count; echo 2) > new; mv new count; n=a; echo 3 > there/$n; mkdir -p empty/__pycache__; "
+            "touch empty/__pycache__/a.pyc {output}; echo 4 > old; touch -d 2001-01-01 old; ln -s old link"
         )
         self.rule(f'shell: "{command}"')
-        self.assertEqual([Path("count").read_text(), len(os.listdir("out/more"))], ["12\n", 1])
-        self.assertEqual(list(Path().glob("unnamed*")), [])
-        self.assertRegex(self.warned(), r"also wrote 'unnamed\d+', which you did not get")
+        texts = [Path(name).read_text() for name in ("count", "there/a", "old", "link")]
+        self.assertEqual([*texts, os.listdir("empty"), self.kept()], ["12\n", "3\n", "4\n", "4\n", [], ["1"]])
+
+    def test_the_workflow_sees_the_undeclared_files_of_a_checkpoint(self):
+        rules = """
+            rule all:
+                input: "count.txt"
+            checkpoint split:
+                output: "split.done"
+                shell: "mkdir -p parts; for p in a b c; do echo $p > parts/$p.txt; done; touch {output}"
+            def parts(_):
+                checkpoints.split.get()
+                return expand("parts/{p}.txt", p=glob_wildcards("parts/{p}.txt").p)
+            rule count:
+                input: parts
+                output: "count.txt"
+                shell: "echo {input} | wc -w > {output}"
+            """
+        self.write("Snakefile", rules)
+        self.write("parts/a.txt", "earlier")
+        self.snakemake()
+        self.assertEqual([Path("count.txt").read_text(), Path("parts/a.txt").read_text()], ["3\n", "a\n"])
+
+    def test_a_failed_job_returns_its_other_files_and_its_outputs_only_on_request(self):
+        self.failure('shell: "echo why > trace; echo half > {output}; false"')
+        self.assertEqual([Path("trace").read_text(), Path("out/result").exists()], ["why\n", False])
+        with self.assertRaises(WorkflowError):
+            self.snakemake(execution=ExecutionSettings(keep_incomplete=True))
+        self.assertEqual(Path("out/result").read_text(), "half\n")
+
+    def test_a_job_that_is_stopped_returns_its_log_and_its_other_files(self):
+        self.write("reads", "mine")
+        command = "echo why | tee {log} trace reads > {output}; kill -KILL $PPID $(cat /proc/$PPID/task/$PPID/children)"
+        self.failure('input: "reads"', 'log: "log"', f'shell: "{command}"')
+        self.assertEqual([Path(name).read_text() for name in ("log", "trace", "reads")], ["why\n", "why\n", "mine"])
+        self.assertFalse(Path("out/result").exists())
+
+    def test_nothing_is_lost_that_the_user_writes_while_the_job_runs(self):
+        def edit_and_run(session, arguments, request, run=Session.run):
+            run(session, arguments, request)
+            self.write("notes", "my notes")
+            self.write("out/result", "my result")
+
+        with mock.patch.object(Session, "run", edit_and_run):
+            message = self.failure('shell: "printf theirs > notes; touch {output}"')
+        self.assertIn("it has changed on this machine", message)
+        self.assertEqual([Path("notes").read_text(), self.kept()], ["my notes", ["my result", "theirs"]])
+
+    def test_a_file_outside_the_working_folder_fails_the_job_and_is_kept(self):
+        os.mkdir("inner")
+        os.chdir("inner")
+        self.assertIn("outside the working folder", self.failure('shell: "printf a > ../beside; touch {output}"'))
+        self.assertEqual([os.listdir(".."), self.kept()], [["inner"], ["a"]])
+
+    def test_lines_for_a_computed_name_do_not_replace_the_file(self):
+        self.write("a.log", "earlier")
+        self.assertIn("read or extend", self.failure('shell: "n=a; printf new >> $n.log; touch {output}"'))
+        self.assertEqual([Path("a.log").read_text(), self.kept()], ["earlier", ["new"]])
 
     def test_jobs_at_the_same_time_all_append_to_a_shared_file(self):
         self.write("all.log", "earlier\n")
@@ -210,29 +290,6 @@ class Returned(Files):
     def test_none_come_back_from_a_shadow_rule(self):
         self.rule('shadow: "minimal"', 'shell: "touch {output} {output}.bai"')
         self.assertEqual(os.listdir("out"), ["result"])
-
-    def test_a_worker_can_neither_replace_a_file_nor_choose_its_place(self):
-        self.write("out/kept", "mine")
-        self.write("changed", "by another job")
-        names = [
-            "out/kept",
-            "changed",
-            "Snakefile",
-            "out/../Snakefile",
-            "/out/a",
-            "out/.hidden",
-            "out/yaml.py",
-            "profiles/default/config.yaml",
-            "out/new",
-        ]
-        result = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (result / "undeclared").mkdir()
-        (result / "undeclared/names").write_text("".join(f"{name}\0" for name in names))
-        for number in range(len(names)):
-            (result / f"undeclared/{number}").write_text("theirs")
-        take_undeclared(result, Expected({"changed": 1}, [""], [], set()), lambda _: None)
-        files = {str(path): path.read_text() for path in Path().rglob("*") if path.is_file()}
-        self.assertEqual(files, {"out/kept": "mine", "changed": "by another job", "out/new": "theirs"})
 
     def test_a_group_removes_a_temporary_file_after_its_last_reader(self):
         rules = """

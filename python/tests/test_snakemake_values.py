@@ -134,4 +134,4 @@ class Prefixes(Workflows):
             """,
         )
         self.snakemake()
-        self.assertEqual(Path("result").read_text(), "strictstrictstrict..strict\n")
+        self.assertEqual(Path("result").read_text(), "strictstrictstrict...strict\n")

@@ -15,6 +15,7 @@ from snakemake_interface_executor_plugins.executors.base import SubmittedJobInfo
 from snakemake_interface_executor_plugins.executors.remote import RemoteExecutor
 
 from conun.errors import ConunError
+from conun.placing import Placer
 
 from .evaluation import evaluate_next_task
 from .group_ids import plan_as_local_run, rules_with_group_id
@@ -24,10 +25,20 @@ from .optional_files import unsent_candidates
 from .pickling import pickled_call
 from .refusals import require_runnable, require_usable_settings
 from .resources import with_resource_names
-from .results import RESULT, declared_by, internal_files, members_of, remove_files, take_logs, take_outputs
+from .results import (
+    RESULT,
+    declared_by,
+    internal_files,
+    members_of,
+    remove_files,
+    take_incomplete,
+    take_logs,
+    take_outputs,
+)
 from .sent_files import describe_unsent, listed
 from .session import Request, RequestFailed, Session, SessionEnded
 from .settings import ExecutorSettings
+from .stopped import sort_stopped
 from .task import Task, write_task
 from .undeclared import FOLDER, take_undeclared
 from .variables import withheld_variables
@@ -51,6 +62,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             logger.warning(f"Jobs do not get the Snakefile's value of {', '.join(names)}. {advice}")
         # Jobs of one rule get the same warnings.
         self._warn = functools.cache(logger.warning)
+        self._placer = Placer(logger.info)
         try:
             self._session = Session(warn=self._warn, on_failure=self._end_run)
         except ConunError as error:
@@ -161,15 +173,21 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
 
         try:
             self._run_in_first_image(info.job, task, receiving, on_posted)
-            take_outputs(result, task.declared)
+            take_outputs(result, task.declared, self._placer)
             restore_links(result, task.declared, task.lasting)
-            take_undeclared(result, task.expected, functools.partial(self._warn_once, info.job, "written"))
+            if problem := take_undeclared(result, task.expected, self._placer):
+                raise WorkflowError(problem)
         except RequestFailed as error:
             if error.code != "TASKS_FAILED":
                 raise
-            raise WorkflowError(f"{error}{describe_unsent(task.jobs, task.sent.paths)}") from error
+            sort_stopped(result, task)
+            if self.workflow.execution_settings.keep_incomplete:
+                take_incomplete(result, task.declared, self._placer)
+            problem = take_undeclared(result, task.expected, self._placer)
+            message = f"{error}{describe_unsent(task.jobs, task.sent.paths)}"
+            raise WorkflowError(f"{message}\n{problem}" if problem else message) from error
         finally:
-            take_logs(result, task.declared)
+            take_logs(result, task.declared, self._placer)
             shutil.rmtree(task.folder, ignore_errors=True)
 
     def _run_in_first_image(self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str], None]) -> None:

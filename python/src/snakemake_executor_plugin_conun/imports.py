@@ -39,7 +39,7 @@ def modules_in_script(source: str, folder: Path) -> set[str]:
 
 
 def modules_in_value(value: Any) -> set[str]:
-    pickler = Pickler(io.BytesIO())
+    pickler = Pickler(io.BytesIO(), {})
     pickler.dump(value)
     return pickler.modules
 

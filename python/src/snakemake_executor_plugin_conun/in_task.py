@@ -13,8 +13,9 @@ def run(call: str, program: str, prefix: str, suffix: str) -> None:
     shell._process_prefix = prefix
     shell._process_suffix = suffix
     with open(call, "rb") as file:
-        function, variables, arguments = pickle.load(file)
-    function.__globals__.update(variables)
+        load = pickle.Unpickler(file).load
+        function, variables, arguments = load()
+        function.__globals__.update(variables, config=load())
     function(**arguments)
 
 

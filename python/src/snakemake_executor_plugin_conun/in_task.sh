@@ -5,6 +5,7 @@ shopt -s globstar dotglob nullglob
 exec >&2
 export TMPDIR=/tmp
 mkdir -p /out/outputs /out/logs /out/times
+echo >/out/times/begun
 
 make_parent() { mkdir -p -- "$(dirname -- "$1")"; }
 
@@ -30,15 +31,25 @@ link_input() {
 }
 
 # File times advance in ticks, so it waits for the next one.
+declare -A at_start=()
 mark_start() {
+  local path
+  for path in /out/root/**; do at_start[$path]=1; done
   echo >/out/times/copied
   until [[ /out/times/start -nt /out/times/copied ]]; do echo >/out/times/start; done
 }
 
+# A file may get an old time from tar, mv or cp.
 is_written() {
-  local sent=${sent_times[$1]-${sent_times[$PWD/$1]-}}
-  [[ -f $1 && ! -L $1 ]] || return 1
-  if [ -n "$sent" ]; then [[ $1 -nt $sent || $1 -ot $sent ]]; else [[ ! $1 -ot /out/times/start ]]; fi
+  local sent=${sent_times[$1]-}
+  [ -f "$1" ] || return 1
+  [ -n "${at_start[$1]-}" ] || return 0
+  [ ! -L "$1" ] || return 1
+  if [ -n "$sent" ]; then
+    [[ $1 -nt $sent || $1 -ot $sent ]]
+  else
+    [[ ! $1 -ot /out/times/start || $1 -ot /out/times/begun ]]
+  fi
 }
 
 append_to_path() { [ ! -d "$1" ] || PATH="$PATH:$1"; }
@@ -53,6 +64,7 @@ note_link() {
 
 # A result cannot contain links.
 resolve_links() {
+  local path
   for path in "$1" "$1"/**; do
     if [ -L "$path" ]; then
       cp -RL -- "$path" /out/resolved
@@ -62,7 +74,7 @@ resolve_links() {
   done
 }
 
-# A task that exceeds a limit returns no files, only the end of its standard error.
+# `conun job logs` shows only standard error while a task runs.
 followers=()
 keepers=()
 follow_logs() {
@@ -82,54 +94,46 @@ end_followers() {
 
 return_log() { [ ! -f "$1" ] || cp -- "$1" "$2"; }
 
+return_incomplete() { [ ! -e "$1" ] || { resolve_links "$1" && mv -- "$1" "$2"; } || true; }
+
 return_output() {
   [ -e "$1" ] || { echo "The job did not create its output $1."; exit 1; }
   mv -- "$1" "$2"
 }
 
-declare -A expected=()
-expect() {
-  local path
-  for path in "${@:2}"; do expected["$1 $path"]=1; done
-}
-
-starts_with_any() {
+# in_batches COMMAND...: runs it on all of `paths`, which may be too many for one command line.
+in_batches() {
   local start
-  for start in "${@:2}"; do [[ $1 != "$start"* ]] || return 0; done
-  return 1
+  for ((start = 0; start < ${#paths[@]}; start += 500)); do "$@" "${paths[@]:start:500}" 2>/dev/null || true; done
 }
 
-# return_undeclared MOST START...: lists the other files that the job has written, and returns the expected ones.
+# return_undeclared DECLARED...: leaves only the other files and folders that the job has written.
 return_undeclared() {
-  local path count=0
-  for path in **; do
-    is_written "$path" && [[ $path != .snakemake/* && $path != *__pycache__/* ]] || continue
-    [ -z "${expected["declared $path"]-}" ] || continue
-    [ $count != 0 ] || mkdir -p /out/undeclared
-    if [ -n "${expected["named $path"]-}" ] || starts_with_any "$path" "${@:2}"; then
-      mv -- "$path" /out/undeclared/$count
+  [ ${#at_start[@]} != 0 ] || return 0
+  local path paths=() folders=()
+  for path in /out/root/**; do
+    if [[ -d $path && ! -L $path ]]; then
+      [ -z "${at_start[$path]-}" ] || folders+=("$path")
+    elif ! is_written "$path" || [[ $path == "$PWD"/.snakemake/* ]]; then
+      paths+=("$path")
+    elif [ -L "$path" ]; then
+      resolve_links "$path"
     fi
-    printf '%s\0' "$path" >>/out/undeclared/names
-    ((++count < $1)) || break
   done
-}
-
-# A failed task returns its files only if they fit into 10 MiB.
-shrink_result() {
-  rm -rf /out/outputs /out/undeclared
-  local logs=(/out/logs/*)
-  for log in "${logs[@]}"; do
-    tail -c $((8000000 / ${#logs[@]})) "$log" >/tmp/log-end && mv /tmp/log-end "$log"
-  done
+  in_batches rm -f --
+  rm -rf -- "$@" "$PWD/.snakemake"
+  paths=()
+  for ((path = ${#folders[@]} - 1; path >= 0; path--)); do paths+=("${folders[path]}"); done
+  cd /out
+  in_batches rmdir --
+  [ ! -d root ] || mv root undeclared
 }
 
 finish() {
-  local status=$?
   end_followers
-  return_logs
+  chmod -R u+rwX /out/root
+  return_files
   cd /out
-  chmod -R u+rwX root
   rm -rf root resolved times
-  [ "$status" = 0 ] || shrink_result
 }
 trap finish EXIT

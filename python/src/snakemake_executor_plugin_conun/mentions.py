@@ -14,7 +14,7 @@ from .paths import workflow_folders
 
 WORD = re.compile(r"""[^\s=<>|;&()'"`,:]+""")
 QUOTED = re.compile(r"""(?<=")[^"\n]+(?=")|(?<=')[^'\n]+(?=')""")
-APPENDED = re.compile(rf">>\s*({WORD.pattern})")
+APPENDS_TO = re.compile(rf">>\s*({WORD.pattern})")
 MAX_PATH_LENGTH = 1024
 # Of all files in a folder or behind a pattern. Such a name may serve only to reach the job's own inputs.
 MAX_FILES = 1000
@@ -44,8 +44,8 @@ def literals_in(source: str) -> set[str]:
 
 def only_appended_in(command: str) -> set[str]:
     """The files that a command adds to without reading them, such as a log that all jobs share."""
-    others = WORD.findall(APPENDED.sub("", command))
-    return {os.path.normpath(path) for path in APPENDED.findall(command) if path not in others}
+    others = WORD.findall(APPENDS_TO.sub("", command))
+    return {os.path.normpath(path) for path in APPENDS_TO.findall(command) if path not in others and "$" not in path}
 
 
 def is_below(path: str, folders: Iterable[str]) -> bool:
@@ -59,11 +59,10 @@ def own_paths(job: Any, words: Iterable[str]) -> list[str]:
     return sorted(path for path in plain if not os.path.isabs(path) or is_below(path, folders))
 
 
-def paths_in_config(job: Any, code: str) -> dict[str, list[str]]:
+def paths_in_config(job: Any, config: dict[Any, Any], code: str) -> dict[str, list[str]]:
     """For each entry of `config` whose key the code names, the texts in it that can be paths."""
     words = set(re.findall(r"[\w.-]+", code))
-    entries = job.rule.run_func.__globals__["config"].items()
-    return {f"config[{key!r}]": own_paths(job, texts_in(value)) for key, value in entries if key in words}
+    return {f"config[{key!r}]": own_paths(job, texts_in(value)) for key, value in config.items() if key in words}
 
 
 def few_small_files(paths: Iterable[str]) -> list[str] | None:

@@ -1,5 +1,7 @@
 """Sends a `run:` block together with the Snakefile's values that it uses."""
 
+import dataclasses
+import dis
 import io
 import re
 import sys
@@ -13,10 +15,24 @@ from snakemake_interface_common.exceptions import WorkflowError
 
 from conun.modules import is_library
 
+from .comments import without_comments
+from .used_config import Keys, keys_in_function, reduced
+
+
+@dataclasses.dataclass
+class SentConfig:
+    entries: dict[Any, Any]
+    # Those in the strings of the functions that can read it.
+    words: set[str]
+
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
-    def __init__(self, file: io.BytesIO) -> None:
+    """Leaves `config` out of the Snakefile's functions, and notes what they read of it."""
+
+    def __init__(self, file: io.BytesIO, variables: dict[str, Any]) -> None:
         super().__init__(file)
+        self._variables = variables
+        self.functions: list[CodeType] = []
         # Those that the values need when they are loaded.
         self.modules: set[str] = set()
 
@@ -32,7 +48,12 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
                 return str, (str(value),)
             if kind.__name__ in ("Workflow", "Rule", "Rules", "CheckpointsProxy"):
                 raise TypeError("`workflow`, `rules` and `checkpoints` exist only on this machine")
-        return super().reducer_override(value)
+        reduction = super().reducer_override(value)
+        if isinstance(value, FunctionType) and value.__globals__ is self._variables and reduction is not NotImplemented:
+            self.functions.append(value.__code__)
+            _, slots = reduction[2]
+            slots["__globals__"].pop("config", None)
+        return reduction
 
 
 def formatted_names(code: CodeType) -> set[str]:
@@ -47,11 +68,12 @@ def formatted_names(code: CodeType) -> set[str]:
 
 
 def constants_in(code: CodeType) -> Iterator[str]:
-    for constant in code.co_consts:
+    """Without docstrings, which no instruction loads, and without the comments in commands."""
+    for constant in (one.argval for one in dis.get_instructions(code) if one.opcode in dis.hasconst):
         if isinstance(constant, CodeType):
             yield from constants_in(constant)
         elif isinstance(constant, str):
-            yield constant
+            yield without_comments(constant, "bash")
 
 
 def texts_of(rule: Any) -> list[str]:
@@ -69,16 +91,20 @@ def send_own_modules_by_value(folders: list[Path]) -> None:
             cloudpickle.register_pickle_by_value(module)
 
 
-def pickled_call(rule: Any, arguments: dict[str, Any]) -> tuple[bytes, set[str]]:
-    """For `run` in in_task.py, with the modules that it refers to."""
+def pickled_call(rule: Any, arguments: dict[str, Any]) -> tuple[bytes, set[str], SentConfig]:
+    """For `run` in in_task.py, with the modules that it refers to and its part of `config`."""
     function = rule.run_func
-    names = sorted(formatted_names(function.__code__) & function.__globals__.keys())
+    names = sorted(formatted_names(function.__code__) & function.__globals__.keys() - {"config"})
     send_own_modules_by_value([Path.cwd(), Path(rule.workflow.basedir)])
     file = io.BytesIO()
-    pickler = Pickler(file)
+    pickler = Pickler(file, function.__globals__)
     try:
         pickler.dump((function, {name: function.__globals__[name] for name in names}, arguments))
+        used: list[Keys] = [keys for code in pickler.functions for keys in keys_in_function(code)]
+        config = reduced(function.__globals__["config"], used)
+        pickler.dump(config)
     except Exception as error:
         advice = "Pass what it needs as `params:`, or add `localrule: True`."
         raise WorkflowError(f"The `run:` block of rule {rule.name} cannot be sent: {error}. {advice}") from error
-    return file.getvalue(), pickler.modules
+    texts = " ".join(text for code in pickler.functions for text in constants_in(code))
+    return file.getvalue(), pickler.modules, SentConfig(config, set(re.findall(r"[\w-]+", texts)))

@@ -9,6 +9,8 @@ from typing import Any, NamedTuple
 from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
+from conun.placing import Origin, Placer
+
 from .paths import files_in
 
 # The files of a job's only task, in its results folder.
@@ -52,9 +54,12 @@ def declared_by(jobs: list[Any], internal: set[Any]) -> Declared:
     )
 
 
-def move(source: Path, target: Path) -> None:
+def move(source: Path, target: Path, placer: Placer) -> None:
+    """Snakemake has removed the earlier file, so one that is there has been written while the job ran."""
     if target.is_dir():
         raise WorkflowError(f"The folder {target} is in the way of the job's output.")
+    if target.is_file():
+        placer.set_aside(target, os.path.relpath(target), Origin.now())
     target.parent.mkdir(parents=True, exist_ok=True)
     shutil.move(source, target)
 
@@ -75,7 +80,7 @@ def mark_programs(path: Path) -> None:
                 file.chmod(file.stat().st_mode | 0o100)
 
 
-def take_outputs(result: Path, declared: Declared) -> None:
+def take_outputs(result: Path, declared: Declared, placer: Placer) -> None:
     for name, path in declared.outputs.items():
         is_folder = is_flagged(path, "directory")
         if not ((result / name).is_dir() if is_folder else (result / name).is_file()):
@@ -83,10 +88,17 @@ def take_outputs(result: Path, declared: Declared) -> None:
             raise WorkflowError(f"The job did not return {path} as {kind}.")
     for name, path in declared.outputs.items():
         mark_programs(result / name)
-        move(result / name, Path(path))
+        move(result / name, Path(path), placer)
 
 
-def take_logs(result: Path, declared: Declared) -> None:
+def take_incomplete(result: Path, declared: Declared, placer: Placer) -> None:
+    """What a failed job returns with --keep-incomplete."""
+    for name, path in declared.outputs.items():
+        if (result / name).exists():
+            move(result / name, Path(path), placer)
+
+
+def take_logs(result: Path, declared: Declared, placer: Placer) -> None:
     for name, path in declared.logs.items():
         if (result / name).is_file():
-            move(result / name, Path(path))
+            move(result / name, Path(path), placer)

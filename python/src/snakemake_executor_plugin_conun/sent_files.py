@@ -2,6 +2,7 @@
 
 import glob
 import os
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from .indexes import indexes_of
@@ -20,6 +21,8 @@ class SentFiles(NamedTuple):
     named: list[str]
     # Folders and patterns that a rule names, but that hold too much to be sent unasked.
     too_large: list[str]
+    # The existing folders of the paths that the rules name, which a job may write into.
+    folders: list[str]
 
 
 def written_by(jobs: list[Any]) -> list[str]:
@@ -69,11 +72,19 @@ def files_to_send(jobs: list[Any], steps: list[Step], settings: ExecutorSettings
         module for path in code_files.values() if path.endswith((".py", ".R")) for module in modules_beside(path)
     ]
     found = filter(is_new, [*indexes, *named_files, *modules])
+    too_large = [path for path, files in named.items() if files is None]
     return SentFiles(
         paths=[*dict.fromkeys(declared), *{os.path.abspath(path): path for path in found}.values()],
         named=named_files,
-        too_large=[path for path, files in named.items() if files is None],
+        too_large=too_large,
+        folders=folders_of([path for path in named if not is_below(path, too_large)]),
     )
+
+
+def folders_of(paths: list[str]) -> list[str]:
+    """For each path, the innermost of its folders that exists below the working folder."""
+    folders = (next(filter(os.path.isdir, Path(path).parents), ".") for path in paths if not os.path.exists(path))
+    return sorted({os.path.relpath(one) for one in folders if is_below(str(one), ["."])} - {"."})
 
 
 def listed(paths: list[str]) -> str:

@@ -18,6 +18,7 @@ from conun.launcher import find_command
 from conun.receiving import as_text
 
 from .machines import Machine
+from .used_config import UNNAMED_FILE, UNNAMED_SECRET
 
 KEPT_LINES = 200
 
@@ -47,6 +48,8 @@ class Request:
         match failure["code"]:
             case "CONFIRMATION_MISSING":
                 return "No quota covers jobs on this network. Give the most CON for each job with --conun-budget."
+            case "SECRET_FOUND" if UNNAMED_FILE in failure["message"]:
+                return UNNAMED_SECRET
             case "TASKS_FAILED":
                 ending = re.sub(r"^Task 0", "The task", failure["message"])
                 return as_text(f"{self.log}\n{ending}\nIts whole log: conun job logs {self.job_id}".lstrip())

@@ -6,6 +6,7 @@ import inspect
 import io
 import os
 import pkgutil
+import re
 import shlex
 import tempfile
 import zipfile
@@ -21,12 +22,14 @@ from snakemake.sourcecache import LocalSourceFile, SourceFile
 from snakemake.utils import format as format_command
 from snakemake_interface_common.exceptions import WorkflowError
 
+from .comments import without_comments
 from .evaluation import resources_in_task
 from .imports import IN_LIBRARY, modules_in_code, modules_in_script, modules_in_value
 from .mentions import literals_in, only_appended_in, own_paths, paths_in_config, texts_in, words_in
 from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path, with_task_paths, workflow_folders
 from .pickling import pickled_call, texts_of
 from .software import PYTHON, interpreter_of
+from .used_config import keys_in_script, reduced, unnamed_settings, with_included
 
 HELPER = f"{TASK}/in_task.py"
 SCRIPTS = ".snakemake/scripts"
@@ -50,13 +53,15 @@ class Step:
     mounts: list[str] = field(default_factory=list)
     # Those of the entries of `config` that it may read.
     configured: dict[str, list[str]] = field(default_factory=dict)
+    # The texts that it gets in `config` without naming their keys.
+    unnamed: list[str] = field(default_factory=list)
     # The mentions that it only appends to.
     appended: set[str] = field(default_factory=set)
     # The Python modules that it imports.
     modules: set[str] = field(default_factory=set)
     # Commands that run before it.
     setup: list[list[str]] = field(default_factory=list)
-    # The command or script as the user wrote it, in which tools are looked for.
+    # The command or script without its comments, in which tools are looked for.
     text: str = ""
     # The words of its code and its params that can be paths on this machine.
     mentions: list[str] = field(default_factory=list)
@@ -118,8 +123,9 @@ def shell_of(job: Any) -> tuple[str, str, str]:
 def shell_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     program, prefix, suffix = shell_of(job)
     command = format_command(job.rule.shellcmd, **{**job.rule.run_func.__globals__, **variables})
-    text = " ".join([prefix, for_task(job, command), suffix]).strip()
-    step = Step([program, file], text.encode(), mounts=MOUNT.findall(text), text=text)
+    code = " ".join([prefix, for_task(job, command), suffix]).strip()
+    text = without_comments(code, "bash")
+    step = Step([program, file], code.encode(), mounts=MOUNT.findall(text), text=text)
     local_text = text.replace(f"{ROOT}/", "/")
     step.mentions = own_paths(job, words_in([local_text]))
     step.appended = only_appended_in(local_text)
@@ -157,11 +163,15 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
         raise WorkflowError(f"The script of rule {rule.name} must be in Python, R, Julia or Bash.")
     path = Path(found.get_path_or_uri(secret_free=True) if is_local else cached).absolute()
     kind, interpreter = LANGUAGES[language]
+    text = without_comments(source, language)
+    whole = with_included(text, path, language)
+    used = keys_in_script(whole, language, job.is_wrapper)
+    config = reduced(rule.run_func.__globals__["config"], used, matches_start=language == "r")
     known = {
         **variables,
         "input_": variables["input"],
         "rulename": rule.name,
-        "config": relocated(rule.run_func.__globals__["config"], [], workflow_folders(job)),
+        "config": relocated(config, [], workflow_folders(job)),
         "path": LocalSourceFile(task_path(str(path))),
         "source": source,
         "is_local": True,
@@ -175,7 +185,8 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     if language == "python":
         interpreter = [interpreter_of(job, packages)]
     copy = f"{SCRIPTS}/{os.path.basename(file)}.{path.name}"
-    step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), str(path), packages, text=source)
+    step = Step(in_shell(job, [*interpreter, copy]), code.getvalue(), str(path), packages, text=text)
+    step.unnamed = list(unnamed_settings(config, set(re.findall(r"[\w-]+", whole))))
     # Snakemake runs it there.
     step.setup = [["copy_input", file, copy]]
     keep_script(job, path.name, step.code)
@@ -183,18 +194,19 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
         step.modules = modules_in_script(source, path.parent) | modules_in_value([list(job.params), known["config"]])
     # A wrapper knows nothing of this workflow's files.
     if not job.is_wrapper:
-        step.mentions = own_paths(job, literals_in(source))
-        step.configured = paths_in_config(job, source) if "config" in source else {}
+        step.mentions = own_paths(job, literals_in(text))
+        step.configured = paths_in_config(job, config, text)
     return step
 
 
 def run_step(job: Any, variables: dict[str, Any], file: str) -> Step:
-    call, modules = pickled_call(job.rule, arguments_for(job.rule.run_func, variables))
+    call, modules, config = pickled_call(job.rule, arguments_for(job.rule.run_func, variables))
     texts = texts_of(job.rule)
     # Bytecode runs only on the version that compiled it.
     command = [interpreter_of(job, [PYTHON]), HELPER, "run", file, *shell_of(job)]
     step = Step(command, call, packages=[PYTHON], text=" ".join(texts), mentions=own_paths(job, words_in(texts)))
-    step.configured = paths_in_config(job, step.text) if "config" in job.rule.run_func.__code__.co_names else {}
+    step.configured = paths_in_config(job, config.entries, step.text)
+    step.unnamed = list(unnamed_settings(config.entries, config.words))
     step.modules = {*modules, *modules_in_code(job.rule.run_func.__code__)}
     return step
 

@@ -17,11 +17,12 @@ from .mentions import is_below
 from .paths import TASK, files_in, task_path
 from .resources import model_flags, resource_flags
 from .results import Declared, members_of
-from .sent_files import SentFiles, files_to_send
+from .sent_files import SentFiles, files_to_send, written_by
 from .settings import ExecutorSettings
 from .software import SIDE, Needs, container_of, environment_of, programs_named_in, software_flags
 from .steps import Step, library, step_of
-from .undeclared import Expected, commands_for, expected_of
+from .undeclared import Expected, expected_of
+from .used_config import UNNAMED_FILE
 from .variables import task_variables
 
 HERE = Path(__file__).parent
@@ -80,25 +81,35 @@ def input_commands(paths: list[str]) -> Iterator[list[str]]:
     # Last, because a file is copied again with a folder that it is in.
     for path in filter(os.path.isfile, paths):
         time = os.stat(path, follow_symlinks=targets[path] is None).st_mtime
-        yield ["set_time", os.path.normpath(task_path(path)), str(int(time))]
+        yield ["set_time", task_path(os.path.abspath(path)), str(int(time))]
 
 
-def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, expected: Expected | None) -> str:
-    logs = [["return_log", task_path(path), f"/out/{name}"] for name, path in declared.logs.items()]
+def last_commands(jobs: list[Any], declared: Declared, expected: Expected | None) -> list[list[str]]:
+    """They run also after a failure."""
+    keeps_incomplete = jobs[0].dag.workflow.execution_settings.keep_incomplete
+    incomplete = reversed(declared.outputs.items()) if keeps_incomplete else []
+    return [
+        *(["return_log", task_path(path), f"/out/{name}"] for name, path in declared.logs.items()),
+        *(["return_incomplete", task_path(path), f"/out/{name}"] for name, path in incomplete),
+        *([["return_undeclared", *(task_path(os.path.abspath(one)) for one in written_by(jobs))]] if expected else []),
+    ]
+
+
+def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, last: list[list[str]]) -> str:
     commands = [
         ["mkdir", "-p", task_path(os.getcwd())],
         ["cd", task_path(os.getcwd())],
         *input_commands(sent.paths),
+        *([["mkdir", "-p", "--", *map(task_path, sent.folders)]] if sent.folders else []),
         ["mark_start"],
         ["append_to_path", SIDE],
         *work,
         *(["note_link", task_path(path), f"/out/{name}{ENDING}"] for name, path in declared.outputs.items()),
         *(["resolve_links", task_path(path)] for path in declared.outputs.values()),
         *(["return_output", task_path(path), f"/out/{name}"] for name, path in reversed(declared.outputs.items())),
-        *commands_for(expected),
     ]
-    return_logs = ["return_logs() {", "true", *map(shlex.join, logs), "}"]
-    return "\n".join([(HERE / "in_task.sh").read_text(), *return_logs, *map(shlex.join, commands), ""])
+    return_files = ["return_files() {", "true", *map(shlex.join, last), "}"]
+    return "\n".join([(HERE / "in_task.sh").read_text(), *return_files, *map(shlex.join, commands), ""])
 
 
 def needs_of(jobs: list[Any], steps: list[Step]) -> Needs:
@@ -127,7 +138,7 @@ def write_task(
         raise WorkflowError(f"The rules of group {job.name} run in one container, so they need the same environment.")
     steps = [step_of(one, f"{TASK}/step-{number}") for number, one in enumerate(jobs)]
     sent = files_to_send(jobs, steps, settings)
-    expected = expected_of(jobs, steps, sent.paths)
+    expected = expected_of(jobs, steps, sent)
     variables = task_variables(job.dag.workflow, settings.private)
     work = [["export", f"{name}={value}"] for name, value in variables.items()]
 
@@ -137,10 +148,12 @@ def write_task(
         (own / f"step-{number}").write_bytes(step.code)
         work += job_commands(jobs[number], step)
         work += removals_after(number, jobs, declared)
+    if unnamed := [line for step in steps for line in step.unnamed]:
+        (own / UNNAMED_FILE).write_text("".join(unnamed), errors="replace")
     if any(step.packages for step in steps):
         (own / "library.zip").write_bytes(library())
         shutil.copy(HERE / "in_task.py", own)
-    (own / "run.sh").write_text(script_of(sent, work, declared, expected))
+    (own / "run.sh").write_text(script_of(sent, work, declared, last_commands(jobs, declared, expected)))
     files = {str(number): source_of(path, number, job, folder) for number, path in enumerate(sent.paths)}
     (folder / "task.jsonl").write_text(json.dumps({"args": [], "files": {"task": str(own), **files}}) + "\n")
 

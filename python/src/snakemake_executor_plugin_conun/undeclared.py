@@ -1,106 +1,74 @@
-"""Takes back files that a job writes without declaring them, if its rule names them or they lie beside its outputs."""
+"""Takes back the files that a job writes without declaring them."""
 
+import contextlib
 import os
 import re
-import shutil
-import threading
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from .mentions import is_below
-from .sent_files import appended_by, listed, runs_snakemake, stem_of, written_by
+from conun.placing import Origin, Placer, Returned
+from conun.remote.writing import ANEW, APPENDED, UNSEEN, UPDATED
+
+from .mentions import APPENDS_TO, is_below
+from .paths import ROOT
+from .results import mark_programs
+from .sent_files import SentFiles, appended_by, written_by
 from .steps import Step
 
-# In a result. It has the file `names`, and each returned file under its position in that list.
+# In a result. It stands for this machine's root.
 FOLDER = "undeclared"
-MAX_FILES = 10_000
-# A worker must not choose to add what Python or Snakemake would load, a hidden file, or a path that leaves the folder.
-UNSAFE = re.compile(r"(\.(py|pyc|pth|so|smk)|[Ss]nakefile|environment\.ya?ml)$|(^|/)([./]|$|profiles/)")
-# Jobs end in threads of their own.
-TAKING = threading.Lock()
+# In a shell, Python, R, Julia and Perl.
+APPENDING = re.compile(r""">>|\btee +(-a|--append)|["']a[bt+]*["']\s*[,)]|\bappend\s*=\s*(T|true)""")
+CODE_ENDINGS = ".py", ".R", ".r", ".sh", ".jl", ".pl"
 
 
 class Expected(NamedTuple):
-    """Paths relative to the working folder."""
+    """What a task's code says about the files that it writes. Paths are relative to the working folder."""
 
-    # What the rules name, with the time of the file that was sent under that name.
-    names: dict[str, int | None]
-    # The folders of the outputs. Beside the Snakefile or in the working folder, their names up to the first dot.
-    starts: list[str]
-    # Outputs and logs, which come back in other ways or not at all.
-    declared: list[str]
+    origin: Origin
+    sent: list[str]
+    named: set[str]
     # The names whose content is added to the user's file.
     appended: set[str]
+    # Whether it appends to files in a way that does not show their names.
+    may_append: bool
 
-    def accepts(self, path: str) -> bool:
-        return path in self.names or (path.startswith(tuple(self.starts)) and not UNSAFE.search(path))
-
-
-def changed_at(path: str) -> int | None:
-    return os.lstat(path).st_mtime_ns if os.path.lexists(path) else None
-
-
-def start_of(output: str, basedir: str) -> str:
-    folder = os.path.dirname(output)
-    return f"{stem_of(output)}." if not folder or is_below(basedir, [folder]) else f"{folder}/"
+    def manner_of(self, path: str) -> str:
+        if is_below(path, self.sent):
+            return UPDATED
+        return APPENDED if path in self.appended else UNSEEN if self.may_append else ANEW
 
 
-def expected_of(jobs: list[Any], steps: list[Step], sent: list[str]) -> Expected | None:
+def may_append(jobs: list[Any], steps: list[Step], sent: SentFiles) -> bool:
+    """Also looks into the scripts that the jobs name."""
+    known = {os.path.relpath(path) for path in [*appended_by(steps), *written_by(jobs), *sent.paths]}
+
+    def unless_known(found: re.Match[str]) -> str:
+        return "" if os.path.relpath(found[1].removeprefix(ROOT)) in known else found[0]
+
+    texts = [APPENDS_TO.sub(unless_known, step.text) for step in steps]
+    paths = {*(path for step in steps for path in step.mentions), *(str(path) for job in jobs for path in job.input)}
+    for path in paths:
+        if path.endswith(CODE_ENDINGS) and is_below(path, sent.paths):
+            with contextlib.suppress(OSError):
+                texts.append(Path(path).read_text(errors="replace"))
+    return any(map(APPENDING.search, texts))
+
+
+def expected_of(jobs: list[Any], steps: list[Step], sent: SentFiles) -> Expected | None:
     """None if Snakemake itself would discard such files."""
-    if any(job.is_shadow for job in jobs):
+    if all(job.is_shadow for job in jobs):
         return None
-
-    def relative(paths: list[str]) -> list[str]:
-        return sorted({os.path.relpath(path) for path in paths if is_below(path, ["."])})
-
-    declared = relative(written_by(jobs))
-    inputs = relative([str(path) for job in jobs for path in job.input])
-    named = set(relative([path for step in steps for path in step.mentions])) - {*inputs, *declared}
-    outputs = relative([str(path) for job in jobs for path in job.output])
-    starts = sorted({start_of(path, jobs[0].rule.workflow.basedir) for path in outputs})
-    return Expected(
-        names={path: changed_at(path) for path in sorted(named) if not os.path.isdir(path)},
-        starts=[""] if runs_snakemake(jobs, steps) else starts,
-        declared=declared,
-        appended=named.intersection(relative([path for path in appended_by(steps) if not is_below(path, sent)])),
-    )
+    appended = {os.path.relpath(path) for path in appended_by(steps)}
+    named = {os.path.relpath(path) for step in steps for path in step.mentions}
+    return Expected(Origin.now(), sent.paths, named, appended, may_append(jobs, steps, sent))
 
 
-def commands_for(expected: Expected | None) -> list[list[str]]:
-    """For in_task.sh."""
-    if expected is None:
-        return []
-    return [
-        ["expect", "declared", *expected.declared],
-        ["expect", "named", *expected.names],
-        ["return_undeclared", str(MAX_FILES), *expected.starts],
-    ]
-
-
-def take(file: Path, path: str, expected: Expected) -> bool:
-    """A file replaces only the one that the job has got, and only while nothing else has changed that."""
-    if path not in expected.appended and changed_at(path) != expected.names.get(path):
-        return False
-    Path(path).parent.mkdir(parents=True, exist_ok=True)
-    if path in expected.appended:
-        with file.open("rb") as added, open(path, "ab") as target:
-            shutil.copyfileobj(added, target)
-    else:
-        shutil.move(file, path)
-    return True
-
-
-def take_undeclared(result: Path, expected: Expected | None, warn: Callable[[str], None]) -> None:
-    listing = result / FOLDER / "names"
-    if expected is None or not listing.is_file():
-        return
-    paths = os.fsdecode(listing.read_bytes()).split("\0")[:-1][:MAX_FILES]
-    lost = [f"more than {MAX_FILES} other files"] if len(paths) == MAX_FILES else []
-    for number, path in enumerate(paths):
-        file = result / FOLDER / str(number)
-        with TAKING:
-            if not (file.is_file() and expected.accepts(path) and take(file, path, expected)):
-                lost.append(repr(path))
-    if lost:
-        warn(f"also wrote {listed(lost)}, which you did not get. Add a file that you need to the rule's `output:`.")
+def take_undeclared(result: Path, expected: Expected | None, placer: Placer) -> str | None:
+    """Returns the error message for files that did not get their place."""
+    if expected is None or not (result / FOLDER).is_dir():
+        return None
+    mark_programs(result / FOLDER)
+    root = os.path.relpath(os.sep, expected.origin.folder)
+    problem = placer.place(Returned(result / FOLDER, expected.manner_of, expected.named, root), expected.origin)
+    return problem and f"{problem}\nDeclare such a file in the rule's `output:`, or discard it with `shadow:`."
