@@ -176,8 +176,8 @@ class Plugin(unittest.TestCase):
             with self.assertRaisesRegex(WorkflowError, "did not return"):
                 take_outputs(Path("result"), Declared(named("outputs", outputs), {}), Placer(print))
         declared = Declared(named("outputs", ["a"]), named("logs", ["log"]))
-        take_outputs(Path("result"), declared)
-        take_logs(Path("result"), declared)
+        take_outputs(Path("result"), declared, Placer(print))
+        take_logs(Path("result"), declared, Placer(print))
         self.assertEqual(sorted(map(str, Path().iterdir())), ["a", "result"])
 
     def test_refuses_a_later_rule_before_the_first_job(self):

@@ -16,7 +16,9 @@ CONFIG = {"db": {"host": "near", "password": "hunter2"}, "threads": 3, "database
 class UsedConfig(Workflows):
     def workflow(self, code):
         helper = 'def host():\n    return config["db"].get("host")'
-        self.write("Snakefile", f'config.update({CONFIG})\n{helper}\nrule one:\n    output: "out"\n    {code}')
+        self.write(
+            "Snakefile", f'config.update({CONFIG})\nALL = config\n{helper}\nrule one:\n    output: "out"\n    {code}'
+        )
 
     def uploaded(self, code):
         """The content of the task's own files, by name."""
@@ -50,7 +52,7 @@ class UsedConfig(Workflows):
 
     def test_the_command_is_shown_the_entries_that_code_gets_without_naming_them(self):
         self.write("a.py", 'print(snakemake.config, "host")')
-        for code in ['script: "a.py"', 'run: print(config.get("a" + rule), "host")']:
+        for code in ['script: "a.py"', 'run: print(config.get("a" + rule), "host")', 'run: print(ALL, "host")']:
             lines = self.uploaded(code)[UNNAMED_FILE].split()
             self.assertEqual(lines, [b"password=hunter2", b"database_password=not-a-real-password"], code)
 
@@ -63,6 +65,8 @@ class UsedConfig(Workflows):
             ("python", "library.main(snakemake)", CONFIG),
             ("python", "globals()['snakemake'].config", CONFIG),
             ("r", 'if (exists("snakemake")) snakemake@config$thr', {"threads": 3}),
+            ("r", 'source("lib/helpers.R")', CONFIG),
+            ("bash", ". lib/helpers.sh", CONFIG),
             ("bash", "echo ${snakemake_config[threads]}", {"threads": 3}),
             ("bash", 'echo ${snakemake_config["$name"]}', CONFIG),
         ]

@@ -101,7 +101,9 @@ def pickled_call(rule: Any, arguments: dict[str, Any]) -> tuple[bytes, set[str],
     try:
         pickler.dump((function, {name: function.__globals__[name] for name in names}, arguments))
         used: list[Keys] = [keys for code in pickler.functions for keys in keys_in_function(code)]
-        config = reduced(function.__globals__["config"], used)
+        whole = function.__globals__["config"]
+        # Another variable may hold it too.
+        config = whole if id(whole) in pickler.memo.copy() else reduced(whole, used)
         pickler.dump(config)
     except Exception as error:
         advice = "Pass what it needs as `params:`, or add `localrule: True`."

@@ -26,7 +26,7 @@ class Expected(NamedTuple):
     """What a task's code says about the files that it writes. Paths are relative to the working folder."""
 
     origin: Origin
-    sent: list[str]
+    sent: set[Path]
     named: set[str]
     # The names whose content is added to the user's file.
     appended: set[str]
@@ -34,7 +34,7 @@ class Expected(NamedTuple):
     may_append: bool
 
     def manner_of(self, path: str) -> str:
-        if is_below(path, self.sent):
+        if not self.sent.isdisjoint([Path(path), *Path(path).parents]):
             return UPDATED
         return APPENDED if path in self.appended else UNSEEN if self.may_append else ANEW
 
@@ -61,7 +61,8 @@ def expected_of(jobs: list[Any], steps: list[Step], sent: SentFiles) -> Expected
         return None
     appended = {os.path.relpath(path) for path in appended_by(steps)}
     named = {os.path.relpath(path) for step in steps for path in step.mentions}
-    return Expected(Origin.now(), sent.paths, named, appended, may_append(jobs, steps, sent))
+    paths = {Path(os.path.relpath(path)) for path in sent.paths}
+    return Expected(Origin.now(), paths, named, appended, may_append(jobs, steps, sent))
 
 
 def take_undeclared(result: Path, expected: Expected | None, placer: Placer) -> str | None:

@@ -8,7 +8,7 @@ from types import CodeType
 from typing import Any
 
 from .comments import without_comments
-from .mentions import modules_beside
+from .mentions import few_small_files, modules_beside
 
 # The keys that lead to an entry. Without any, the code may read all of `config`.
 Keys = tuple[Any, ...]
@@ -18,6 +18,12 @@ ALIAS = re.compile(rf"(?m)^(\w+)\s*(?:=|<-)\s*{CONFIG}[ \t]*$")
 # The whole object, which other code may get as an argument.
 SNAKEMAKE = re.compile(
     r"""\bsnakemake as\b|(?<![\w./-])(?<!import )(?<!from )(?<!exists\(.)snakemake\b(?!\s*[.@]|['"] (not )?in\b)"""
+)
+# Code that is loaded in these ways sees the script's variables.
+INCLUDES = re.compile(
+    r"\b(source|include|render\w*|knit\w*|(?<!\.)(exec|eval)|run_path|import_module)\s*[()]"
+    r"|(^|[;&|])\s*(source|\.)\s+[^=<\s]",
+    re.MULTILINE,
 )
 # `["key"]`, `[["key"]]` and `.get("key")`; `$key` in R, and `[key]` in Bash.
 QUOTED_KEY = r"""\[\[?\s*["']([^"'\\${}]+)["']\s*\]\]?|\.get\(\s*["']([^"'\\]+)["']\s*(?=[,)])"""
@@ -42,8 +48,11 @@ def keys_after(code: str, start: int, language: str) -> Keys:
 
 
 def with_included(code: str, script: Path, language: str) -> str:
-    """The script's code, and that of the files beside it which it names."""
-    others = {Path(path) for path in modules_beside(str(script))} - {script}
+    """The script's code, and that of the files beside it or in its packages which it names."""
+    words = set(re.findall(r"\w+", code))
+    packages = [one for one in script.parent.iterdir() if one.name in words and one.is_dir()]
+    inner = few_small_files(str(file) for one in packages for file in one.rglob("*.py")) if language == "python" else []
+    others = {Path(path) for path in [*modules_beside(str(script)), *(inner or [])]} - {script}
     while named := {one for one in others if re.search(rf"\b{re.escape(module_name(one))}\b", code)}:
         others -= named
         code = "\n".join([code, *(without_comments(one.read_text(errors="replace"), language) for one in named)])
@@ -56,7 +65,7 @@ def module_name(file: Path) -> str:
 
 def keys_in_script(code: str, language: str, is_wrapper: bool) -> list[Keys]:
     """A wrapper passes its object only to libraries that know nothing of this workflow."""
-    if not is_wrapper and language != "bash" and SNAKEMAKE.search(code):
+    if not is_wrapper and (INCLUDES.search(code) or (language != "bash" and SNAKEMAKE.search(code))):
         return [()]
     uses = "|".join([CONFIG, *(rf"\b{name}\b" for name in ALIAS.findall(code))])
     code = ALIAS.sub("", code)

@@ -24,6 +24,8 @@ MARKER = ".conun-unsent"
 IS_SANDBOX = sys.platform == "wasi"
 # In the sandbox with files=, the working folder is the root, where these names are taken.
 SYSTEM_FOLDERS = "out/", "tmp/"
+# The sandbox would make any other folder of its root in /out.
+ROOT_FOLDERS = "", "data", "dev", "out", "tmp", "usr"
 
 
 class Writes:
@@ -100,7 +102,7 @@ class Writes:
         elif not IS_SANDBOX:
             return
         elif given.startswith("../") or (
-            self._folder != "/" and os.path.isabs(given) and given.split("/")[1] not in ("", "dev", "out", "tmp")
+            self._folder != "/" and os.path.isabs(given) and given.split("/")[1] not in ROOT_FOLDERS
         ):
             advice = "A task can write only below its working folder and in /tmp"
         elif self._folder == "/" and given.startswith(SYSTEM_FOLDERS):
@@ -178,6 +180,7 @@ class Writes:
 
     def _makes_folder(self, path: Any, *_: Any) -> None:
         """A task that makes the folder itself may also list what it has written there."""
+        self._require_returnable(path)
         if self._stand_ins and self._name_of(path):
             remove_marker(os.fsdecode(path))
 
