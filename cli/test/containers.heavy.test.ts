@@ -158,16 +158,16 @@ describe("container jobs in an honest pool", function () {
     const table = 'id,reads\n"a; b",one.fq\n$HOME,two words.fq\n';
     await folderOf("samples", { "table.csv": table, "one.fq": "1\n", "two words.fq": "2\n" });
     const options = ["--image", image(), "--pool", "lab", "--check", "0", "--placeholders", "--yes"];
-    const script = "absent-tool; echo {id} {reads}; cat {reads}";
+    const script = "cat absent.txt; echo {id} {reads}; cat {reads}";
     const map = (...more) =>
       conun("job", "map", path("samples", "table.csv"), ...options, ...more, "--", "sh", "-c", script);
     const { code, stdout, stderr } = await map("--out", path("cells"));
     expect(code, stderr).to.equal(0);
     const logged =
-      /2 successful tasks logged a missing command: ".*absent-tool: .*not found" \(see `\S*conun job logs (\w+) \d`/;
+      /2 successful tasks logged a missing file: "cat: absent.txt: No such file or directory" \(see `\S*conun job logs (\w+) \d`/;
     const [, jobId] = logged.exec(stdout) ?? expect.fail(stdout);
     const again = await conun("job", "get", jobId, "--out", path("cells"), "--output", "json");
-    expect(JSON.parse(again.stdout).logged[0]).to.include({ kind: "missingCommand", tasks: 2 });
+    expect(JSON.parse(again.stdout).logged[0]).to.include({ kind: "missingFile", tasks: 2 });
     expect(again.stderr).to.include("warning: 2 successful tasks logged");
     expect(stderr).to.match(/2 input files, 4 \w+, sent unless already stored: .*one.fq, .*two words.fq/);
     expect(await read("cells", "0.out")).to.equal("a; b /in/one.fq\n1\n");

@@ -1,13 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
-import { readCode } from "../../sdk/src/node/images/expectations/code.ts";
-import { commandWarnings } from "../../sdk/src/node/images/expectations/commands.ts";
+import { readCode, scriptsOf } from "../../sdk/src/node/images/expectations/code.ts";
 import { fontWarnings } from "../../sdk/src/node/images/expectations/fonts.ts";
+import { refuseWindowsLineEnds } from "../../sdk/src/node/images/expectations/line-ends.ts";
 import { localeWarnings } from "../../sdk/src/node/images/expectations/locale.ts";
 import { processorWarnings } from "../../sdk/src/node/images/expectations/processors.ts";
 import { shellWarnings } from "../../sdk/src/node/images/expectations/shell.ts";
-import { unmetExpectations } from "../../sdk/src/node/images/expectations/warnings.ts";
 import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
@@ -82,30 +81,20 @@ describe("what a program may wrongly expect of its surroundings", () => {
     expect(await said("a.py", "", "site/", { files: "." })).to.equal("");
   });
 
-  it("Windows line ends, also in a saved image", () => {
-    const warned = (name, text, ...command) =>
-      unmetExpectations("a.oci", { image: true, files: write(name, text), command }, [])
-        .join()
-        .includes("CRLF");
-    expect(warned("a.sh", "sort >/out/a\r\n", "sh", "/data/a.sh")).to.equal(true);
-    expect(warned("a.sh", "sort >/out/a\n", "sh", "/data/a.sh")).to.equal(false);
-    expect(warned("a.py", "#!/bin/python\r\n", "/data/a.py")).to.equal(true);
-    expect(warned("a.py", "#!/bin/python\r\n", "python", "/data/a.py")).to.equal(false);
+  it("Windows line ends, which are refused", () => {
+    const building = (name, text, ...command) => {
+      const files = write(name, text);
+      return () => refuseWindowsLineEnds(scriptsOf({ files, command }), command);
+    };
+    expect(building("a.sh", "sort >/out/a\r\n", "sh", "/data/a.sh")).to.throw("CRLF");
+    expect(building("a.sh", "sort >/out/a\n", "sh", "/data/a.sh")).not.to.throw();
+    expect(building("a.py", "#!/bin/python\r\n", "/data/a.py")).to.throw("CRLF");
+    expect(building("a.py", "#!/bin/python\r\n", "python", "/data/a.py")).not.to.throw();
   });
 
   it("the commands of a Makefile", () => {
-    write("Makefile", "all:\n\tcat names | rev");
-    expect(commandWarnings(readCode("e.yml", { files: ".", command: ["make"] }), "").join()).to.include("rev");
-  });
-
-  it("a desktop's commands", () => {
-    const warned = (script, environment = "") =>
-      commandWarnings(readCode("e.yml", { command: ["bash", "-c", script] }), environment).join();
-    expect(warned("echo $(echo 10/4 | bc -l)")).to.include("Add bc");
-    expect(warned("cat a | perl -lane 1")).to.include("Add perl");
-    expect(warned("rev | tr ACGT TGCA")).to.include("Add util-linux");
-    expect(warned("rev", "dependencies: [util-linux]")).to.equal("");
-    expect(warned("bc=ACGT; bcftools view a.zip | gzip; echo column")).to.equal("");
+    write("Makefile", "all:\n\tsplit -n $(nproc)");
+    expect(processorWarnings(readCode("e.yml", { files: ".", command: ["make"] }), 1, 8).join()).to.include("nproc");
   });
 
   it("the user's number of processors", () => {

@@ -65,14 +65,14 @@ print("whole")`;
     }
   });
 
-  it("warns if a task succeeds after it has handled a signal that nothing else got", async () => {
+  it("fails a task that exits with 0 after it has handled a signal that nothing else got", async () => {
     const run = await load(build(undefined, "import signal"));
     const code = `stop = lambda *_: sys.exit(0)
 signal.signal(signal.SIGTERM, stop)
 print(signal.getsignal(signal.SIGTERM) is stop); os.system(f"kill {os.getpid()}"); time.sleep(600)`;
     const result = await run(code);
-    expect(result).to.include({ ending: 0, stdout: "True\n" });
-    expect(result.log).to.include("conun: warning: the task got signal 15");
+    expect(result).to.include({ ending: 1, stdout: "True\n" });
+    expect(result.log).to.include("conun: error: the task got signal 15");
   });
 
   for (const reuse of [undefined, "process"]) {

@@ -80,9 +80,9 @@ describe("the image of an environment.yml", function () {
     await writeFile(env, "dependencies: []");
     const warnings = [];
     const onWarning = (text) => warnings.push(text);
-    await conun.buildContainer(env, { env: true, command: ["sh", "-c", "echo 10/4 | bc"], onWarning });
+    await conun.buildContainer(env, { env: true, command: ["sh", "-c", "echo -e a"], onWarning });
     expect(warnings).to.have.length(1);
-    expect(warnings[0]).to.match(/^tasks may lack the command bc/);
+    expect(warnings[0]).to.match(/^sh is Bash in tasks/);
   });
 
   it("follows a rebuilt package, and changes only its small layer", async () => {
@@ -118,9 +118,22 @@ describe("the image of an environment.yml", function () {
     expect(layersOf(program).map(({ key }) => key !== undefined)).to.eql([false, true, true, true]);
   });
 
-  it("logs a missing command whose error the script discards, and a process that it leaves running", async () => {
-    const { log } = await run(await build(""), "absent 2>/dev/null; sleep 600 & exit 3");
-    expect(log).to.match(/^sh: absent: command not found\nconun: warning: the task left a process running/);
+  for (const [what, script, code, reason] of [
+    ["a missing command", 'echo "reverse: $(rev)"', 127, "a missing command: .*rev: command not found"],
+    ["a missing command whose error it discards", "absent 2>/dev/null; true", 127, "absent: command not found"],
+    ["a killed command", "bash -c 'kill -KILL $$'; true", 1, "a killed command"],
+    ["a process that is left running", "(sleep 600; echo late) &", 1, "left a process running"],
+  ]) {
+    it(`fails a script that exits with 0 after ${what}`, async () => {
+      const result = await run(await build(""), script);
+      expect(result.ending).to.equal(code);
+      expect(result.log.trim().split("\n").at(-1)).to.match(new RegExp(reason));
+    });
+  }
+
+  it("lets a script test for a command, and kill its own process", async () => {
+    const script = "command -v rev; sleep 600 & kill $!; sleep 600 & { kill -9 $!; wait $!; } 2>/dev/null; echo done";
+    expect(await run(await build(""), script)).to.include({ ending: 0, stdout: "done\n" });
   });
 
   it("can be empty", async () => {

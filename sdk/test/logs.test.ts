@@ -109,9 +109,12 @@ describe("a task's log", () => {
 
 describe("warnings in a task's log", () => {
   const scan = (...chunks) => {
-    const scanner = new WarningScanner();
-    for (const chunk of chunks) scanner.write(Buffer.from(chunk));
-    return scanner.finish();
+    const [failures, warnings] = ["failures", "warnings"].map((sought) => {
+      const scanner = new WarningScanner(sought);
+      for (const chunk of chunks) scanner.write(Buffer.from(chunk));
+      return scanner.finish();
+    });
+    return failures || warnings ? { ...failures, ...warnings } : undefined;
   };
   const LINES = {
     missingCommand: [
@@ -120,12 +123,13 @@ describe("warnings in a task's log", () => {
       "sh: bc: not found",
       'In system("bc") : error in running command',
       "bash: ./a.sh: /bin/zsh: bad interpreter: No such file or directory",
+      "env: ‘bc’: No such file or directory",
+      "xargs: bc: No such file or directory",
+      "timeout: failed to run command 'bc': No such file or directory",
     ],
     missingFile: [
       "bash: line 1: ./tool: No such file or directory",
       "grep: data/genes.bed: No such file or directory",
-      "env: ‘bc’: No such file or directory",
-      "timeout: failed to run command 'bc': No such file or directory",
       "FileNotFoundError: [Errno 2] No such file or directory: 'bc'",
     ],
     permissionDenied: [
@@ -138,7 +142,9 @@ describe("warnings in a task's log", () => {
       "main: line 3:    41 Killed                  sort big",
       "bash: 41 Segmentation fault      tool",
       "Terminated",
+      "Killed",
     ],
+    cutShort: ["conun: error: the task got signal 15"],
     skipped: ["gzip: /in/a.bed has 1 other link -- file ignored"],
     crossDevice: ["ln: failed to create hard link 'b' => '/in/a': Invalid cross-device link"],
     conun: ["conun: warning: something differs"],
@@ -155,11 +161,22 @@ describe("warnings in a task's log", () => {
     }
   });
 
+  it("fails a task only for a missing or killed command, a skipped file or an interruption", () => {
+    const failing = Object.entries(LINES).flatMap(([kind, [line]]) => {
+      const scanner = new WarningScanner("failures");
+      scanner.write(Buffer.from(`${line}\n`));
+      return scanner.failure?.reason.includes(line) ? [[kind, scanner.failure.code]] : [];
+    });
+    expect(Object.fromEntries(failing)).to.eql({ missingCommand: 127, killed: 1, cutShort: 1, skipped: 1 });
+  });
+
   it("takes ordinary messages for none", () => {
     const lines = [
       "gene TP53: not found",
       "hash: 5: x: not found in cache",
       "conun: downloading",
+      "Terminated after 100 iterations",
+      "Killed 12 of 40 mutants",
       "no conun: warning: x",
     ];
     expect(scan(lines.join("\n"))).to.equal(undefined);

@@ -191,9 +191,8 @@ describe("a Windows laptop", function () {
     const { log } = await conun(["job", "map", "--out", "결과 5\\", ...words, "/data/하위/run.sh"]);
     expect(log).to.include("1/1 results in");
     expect(resultsIn(local("결과 5"))).to.eql({ ...results, "0.txt": "new /data/하위/run.sh\n" });
-    expect(
-      (await conun(["job", "estimate", ...words.filter((word) => word !== "--early"), "/data/crlf.sh"])).log,
-    ).to.include("CRLF");
+    const estimate = ["job", "estimate", ...words.filter((word) => word !== "--early"), "/data/crlf.sh"];
+    expect(await refused(estimate)).to.include("CRLF");
   });
 
   it("names the cause if another program keeps its table open, and writes the table afterwards", async () => {

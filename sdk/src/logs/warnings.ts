@@ -1,4 +1,4 @@
-/** Lines of a task's log that suggest a wrong result, although the task may succeed: docs/guides/containers.md, "Logs". */
+/** Lines of a task's log that show or suggest a wrong result, although its program exits with 0: docs/guides/containers.md, "Logs". */
 import { plainLine } from "./lines.ts";
 
 interface Warning {
@@ -6,6 +6,8 @@ interface Warning {
   readonly what: string;
   /** They run on all that tasks write, so each begins with fixed text and has no unbounded repetition. */
   readonly patterns: readonly RegExp[];
+  /** Such a line fails the task with this exit code. Only the stored logs of earlier releases have it as a warning. */
+  readonly failure?: { readonly code: number; readonly advice: string };
 }
 
 /** To report another line, add a pattern or a kind. Workers store the kinds' names, and clients skip those that they do not know. */
@@ -14,19 +16,25 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
     what: "a missing command",
     patterns: [
       // bash and zsh; R's `system`.
-      /: command not found|error in running command/,
+      /: command not found$|error in running command/m,
       // dash and BusyBox.
       /: not found$(?<=(?:: \d{1,9}|: line \d{1,9}|\b(?:d?a)?sh): .{1,200})/m,
       /: (?:bad interpreter|cannot execute: required file not found|error while loading shared libraries)/,
+      // The programs that start another one.
+      /(?:\benv|\bxargs|\bnice|: failed to run command):? [^\s:]{1,200}: No such file or directory/,
     ],
+    failure: {
+      code: 127,
+      advice: "Add its package to the environment. If the command is optional, test for it first with `command -v`.",
+    },
   },
   missingFile: {
-    what: "a missing command or file",
+    what: "a missing file",
     patterns: [
-      // bash for a path, and the programs that start another one.
-      /(?:: line \d{1,9}|\benv|\bxargs|\bnice|: failed to run command):? [^\s:]{1,200}: No such file or directory/,
+      // bash for a path.
+      /: line \d{1,9}: [^\s:]{1,200}: No such file or directory/,
       // cat, grep and most other tools.
-      /: No such file or directory$(?<=^(?!bash:)[a-z]{2,20}: [^\s:]{1,200}: No such file or directory)/m,
+      /: No such file or directory$(?<=^(?!(?:bash|env|xargs|nice):)[a-z]{2,20}: [^\s:]{1,200}: No such file or directory)/m,
       // Python's `subprocess` reports a command like a file, but that usually has a folder or an extension.
       /\[Errno 2\] No such file or directory: '[\w+-]{1,100}'/,
     ],
@@ -40,12 +48,24 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
   skipped: {
     what: "a file that a compressor skipped",
     patterns: [/ has \d{1,9} other link|: Input file has more than one hard link/],
+    failure: { code: 1, advice: "Compress standard input instead, as in `gzip -c < FILE > /out/FILE.gz`." },
   },
   crossDevice: { what: "a failed rename or link across file systems", patterns: [/[Cc]ross-device link/] },
-  // bash, when a signal has ended a command.
+  // bash and dash, when a signal has ended a command.
   killed: {
     what: "a killed command",
-    patterns: [/: {1,8}\d{1,9} (?:Killed|Segmentation fault|Aborted)\b/, /^Terminated\b/m],
+    patterns: [/: {1,8}\d{1,9} (?:Killed|Segmentation fault|Aborted)\b/, /^(?:Terminated|Killed)(?:$| {2})/m],
+    failure: {
+      code: 1,
+      advice:
+        "If the script kills it on purpose, hide the shell's report, as in `{ kill $pid; wait $pid; } 2>/dev/null`.",
+    },
+  },
+  // The start-up code of a built image.
+  cutShort: {
+    what: "an interruption",
+    patterns: [/^conun: error: /m],
+    failure: { code: 1, advice: "Its result may be incomplete." },
   },
   conun: { what: "a warning from CONUN", patterns: [/^conun: warning: /m] },
 };
@@ -62,11 +82,35 @@ const MAX_OPEN = 1_024;
 /** Any text as an example that is safe to show. */
 export const exampleOf = (line: string): string => plainLine(line.slice(0, MAX_EXAMPLE)).trim();
 
+/** Why a task fails although its program has exited with 0. */
+export interface LoggedFailure {
+  readonly code: number;
+  readonly reason: string;
+}
+
+const KINDS = Object.entries(LOG_WARNINGS);
+
 /** Searches a log while it is written. */
 export class WarningScanner {
+  readonly #kinds: typeof KINDS;
   readonly #decoder = new TextDecoder();
   readonly #found = new Map<string, string>();
   #open = "";
+
+  /** @param sought Whether to search for the lines that fail a task, or for the others. */
+  constructor(sought: "failures" | "warnings" = "warnings") {
+    this.#kinds = KINDS.filter(([, { failure }]) => (failure === undefined) === (sought === "warnings"));
+  }
+
+  /** The failure that the complete lines show so far. */
+  get failure(): LoggedFailure | undefined {
+    for (const [kind, { what, failure }] of this.#kinds) {
+      const line = this.#found.get(kind);
+      if (line === undefined || failure === undefined) continue;
+      return { code: failure.code, reason: `The task logged ${what}: "${line}". ${failure.advice}` };
+    }
+    return undefined;
+  }
 
   write(bytes: Uint8Array): void {
     const text = this.#open + this.#decoder.decode(bytes, { stream: true });
@@ -82,7 +126,7 @@ export class WarningScanner {
   }
 
   #search(text: string): void {
-    for (const [kind, { patterns }] of Object.entries(LOG_WARNINGS)) {
+    for (const [kind, { patterns }] of this.#kinds) {
       if (this.#found.has(kind)) continue;
       const at = Math.min(...patterns.map((pattern) => text.search(pattern)).filter((index) => index >= 0));
       if (Number.isFinite(at)) this.#found.set(kind, lineAround(text, at));

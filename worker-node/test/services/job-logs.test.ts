@@ -64,11 +64,11 @@ describe("the logs that a worker uploads", () => {
     const flood = Array(10).fill(`${"x".repeat(50_000)}\n`);
     finish(0, ["fine\n"]);
     expect(logs.hasWarnings).to.equal(false);
-    finish(1, [...flood, "sh: 1: bc: not", " found\n", ...flood]);
+    finish(1, [...flood, "a: Permission", " denied\n", ...flood]);
     expect(logs.hasWarnings).to.equal(true);
     const ends = (await uploads()).flat().filter(({ isEnd }) => isEnd);
     const warnings = await Promise.all(ends.map(async (chunk) => (await decodePiece(chunk)).end.warnings));
-    expect(warnings).to.eql([undefined, { missingCommand: "sh: 1: bc: not found" }]);
+    expect(warnings).to.eql([undefined, { permissionDenied: "a: Permission denied" }]);
   });
 
   it("bounds a backlog, and still reports each task after an outage", async () => {

@@ -3,6 +3,7 @@ import type { FSWatcher } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure, toHex } from "@conun/vm";
+import type { LoggedFailure } from "../../logs/warnings.ts";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { touch } from "../last-use.ts";
 import type { Cgroup } from "./cgroup.ts";
@@ -42,6 +43,8 @@ export interface Finished {
   readonly ending: Ending;
   readonly stdout: OutputSpool;
   readonly log: Uint8Array;
+  /** Why it fails even with exit code 0. */
+  readonly loggedFailure?: LoggedFailure | undefined;
   /** Running time, without start-up and pauses. */
   readonly seconds: number;
   readonly peakMemoryBytes?: number | undefined;
@@ -236,6 +239,8 @@ export class Container {
 
   #watchSaves(checkpoint: TaskCheckpoint, streams: Streams): SaveWatch {
     const frozen = async <T>(work: () => Promise<T>): Promise<T | undefined> => {
+      // A run that resumed from this state would not know that it has to fail.
+      if (streams.failures.failure !== undefined) return undefined;
       const isFrozen = (): boolean => this.#process.isPaused && !this.#process.isEnding;
       this.#isCopying = true;
       try {
@@ -313,7 +318,8 @@ export class Container {
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
     const used = { seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes };
     const saved = { checkpoint: this.mounts["/checkpoint"], isResumed: this.#isResumed };
-    return { ending: confirmed, stdout, log, out, ...used, ...saved };
+    const loggedFailure = this.#streams?.failures.failure;
+    return { ending: confirmed, stdout, log, loggedFailure, out, ...used, ...saved };
   }
 
   #close(): void {

@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync, type Stats, unlinkSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
+import { WarningScanner } from "../../logs/warnings.ts";
 import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
 import type { OutputLimits } from "./output-spool.ts";
@@ -21,6 +22,8 @@ export class Streams {
   stdout: OutputSpool;
   /** The end of standard error. */
   log: Buffer = Buffer.alloc(0);
+  /** Searches the whole log of the running task for a line that fails it. */
+  failures: WarningScanner = new WarningScanner("failures");
   /** Gets the standard error of the running task. */
   onLog: LogSink | undefined;
   readonly input: Stats;
@@ -62,6 +65,7 @@ export class Streams {
 
   #addToLog(bytes: Uint8Array, skipped?: number): void {
     this.log = Buffer.concat([this.log, bytes]).subarray(-MAX_LOG_BYTES);
+    this.failures.write(bytes);
     this.onLog?.(bytes, skipped);
   }
 
@@ -124,6 +128,7 @@ export class Streams {
     this.stdout.remove();
     this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.log = Buffer.alloc(0);
+    this.failures = new WarningScanner("failures");
   }
 
   destroy(): void {

@@ -56,7 +56,7 @@ class Delivery {
   readonly #task: TransferringTask;
   /** The part of /checkpoint that is returned, and the rest. */
   readonly #checkpoint: ReturnType<typeof fitting>;
-  /** Why files are not returned, in whole sentences. */
+  /** Why the result is incomplete, in whole sentences. */
   readonly #losses: string[] = [];
 
   constructor(run: Completed, left: LeftFiles, limits: ContainerLimits, task: TransferringTask) {
@@ -68,10 +68,14 @@ class Delivery {
   }
 
   async outcome(): Promise<Outcome> {
-    const { ending } = this.#run;
+    const { ending, loggedFailure } = this.#run;
     this.#noteUnreturnable();
     if (ending.kind === "exceeded") return this.#failed(exceeding(ending.limit), ending.limit);
     if (ending.code !== 0) return this.#failed({ kind: "halted", code: ending.code });
+    if (loggedFailure !== undefined) {
+      this.#losses.unshift(loggedFailure.reason);
+      return this.#failed({ kind: "halted", code: loggedFailure.code });
+    }
     if (this.#losses.length > 0) return this.#failed(UNRETURNABLE);
     const limit = this.#limitOfFiles();
     return limit === undefined ? this.#succeeded() : this.#failed(exceeding(limit), limit);

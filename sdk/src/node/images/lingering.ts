@@ -1,9 +1,9 @@
 // A container ends with its command, but at home a process that the command did not wait for, such as `>(gzip >a.gz)`, finishes.
-// So a task waits for such processes while they compute, and a little longer. A server that was left running must not hold it up.
+// So a task waits for such processes while they compute, and a little longer. A process that remains after that fails the task.
 
 const POLL_SECONDS = 0.02;
 const MAX_POLLS = { idle: 50, all: 3000 };
-const WARNING = "conun: warning: the task left a process running, which was ended. Wait for it if it writes a result.";
+const ERROR = "conun: error: the task left a process running, which was ended. Wait for it, or kill it before the end";
 
 /** For process 1. */
 export const AWAIT_IN_BASH: string = `is_computing() {
@@ -14,7 +14,7 @@ export const AWAIT_IN_BASH: string = `is_computing() {
 for ((polls = 0, idle = 0; ; polls++, idle++)); do
   kill -0 -1 2>/dev/null || break
   is_computing && idle=0
-  ((idle < ${MAX_POLLS.idle} && polls < ${MAX_POLLS.all})) || { echo "${WARNING}" >&2; break; }
+  ((idle < ${MAX_POLLS.idle} && polls < ${MAX_POLLS.all})) || { echo "${ERROR}" >&2; break; }
   /usr/bin/sleep ${POLL_SECONDS}
 done`;
 
@@ -42,5 +42,5 @@ def await_others():
         if idle > ${MAX_POLLS.idle}:
             break
         time.sleep(${POLL_SECONDS})
-    os.write(2, b"${WARNING}\\n")
+    os.write(2, b"${ERROR}\\n")
 `;

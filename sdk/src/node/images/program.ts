@@ -8,6 +8,8 @@ import { resourcesOf } from "../../runtimes/container-resources.ts";
 import { warn } from "../requirements/differences.ts";
 import { withLayers } from "./compose.ts";
 import { dataLayer } from "./data-layer.ts";
+import { scriptsOf } from "./expectations/code.ts";
+import { refuseWindowsLineEnds } from "./expectations/line-ends.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
 import { gpuVariablesOf } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
@@ -48,6 +50,7 @@ export async function buildForTarget(
   const { blobKey, command = [], env, onProgress, signal } = options;
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
+  refuseWindowsLineEnds(scriptsOf(options), command);
   const modules: string[] = [];
   const onModules: TargetedOptions["onModules"] = (paths) => {
     modules.push(...paths);

@@ -120,7 +120,7 @@ const NOTING = `def note_handled_signals():
 
         def __call__(self, number, frame):
             if os.getpid() == self.process:
-                os.write(2, b"conun: warning: the task got signal %d, and its result may be incomplete.\\n" % number)
+                os.write(2, b"conun: error: the task got signal %d\\n" % number)
             return self.handler(number, frame)
 
     def plain(handler):

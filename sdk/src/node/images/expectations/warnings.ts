@@ -1,8 +1,6 @@
 import type { ContainerOptions } from "../options.ts";
-import { readCode, scriptsOf, textAt } from "./code.ts";
-import { commandWarnings } from "./commands.ts";
+import { readCode, textAt } from "./code.ts";
 import { fontWarnings } from "./fonts.ts";
-import { lineEndWarnings } from "./line-ends.ts";
 import { localeWarnings } from "./locale.ts";
 import { processorWarnings } from "./processors.ts";
 import { shellWarnings } from "./shell.ts";
@@ -15,14 +13,11 @@ import { shellWarnings } from "./shell.ts";
  */
 export function unmetExpectations(path: string, options: ContainerOptions, modules: readonly string[]): string[] {
   const { command = [], env, files, image, threads = 1 } = options;
-  const lineEnds = lineEndWarnings(scriptsOf(options), command);
   // A saved image has its own commands, locale and fonts.
-  if (image) return lineEnds;
+  if (image) return [];
   const code = readCode(path, { command, files, native: command.length === 0 }, modules);
   const environment = env ? textAt(env === true ? path : env) : "";
   return [
-    ...lineEnds,
-    ...commandWarnings(code, environment),
     ...localeWarnings(code, environment),
     ...fontWarnings(code),
     ...shellWarnings(code),
