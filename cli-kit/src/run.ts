@@ -1,9 +1,10 @@
 import { type ConunError, exitCode, exitCodeOf } from "@conun/sdk";
 import { useProxy } from "@conun/sdk/node";
-import { Command, CommanderError, Help, type HelpConfiguration } from "commander";
+import { type Command, CommanderError, Help, type HelpConfiguration } from "commander";
 import type { commandErrors } from "./errors.ts";
 import { processOutput } from "./output.ts";
 import { requireCompleteStdout, watchStdout } from "./stdout.ts";
+import { StrictCommand } from "./strict-command.ts";
 
 /**
  * Runs one command line. The first ctrl-C or SIGTERM asks the command to end cleanly, the second ends the process at once.
@@ -77,7 +78,7 @@ export const HELP: HelpConfiguration = {
 
 /** The root of a program. Its commands inherit how help looks, and that they throw where commander would end the process. */
 export function commandLine(name: string, description: string, version: string): Command {
-  return new Command(name).description(description).version(version).configureHelp(HELP).exitOverride();
+  return new StrictCommand(name).description(description).version(version).configureHelp(HELP).exitOverride();
 }
 
 /** A command's function: it gets the context, then the arguments and the options as commander parsed them. */

@@ -1,6 +1,7 @@
 import { everyCommand } from "@conun/cli-kit";
 import { expect } from "chai";
 import type { Command } from "commander";
+import { repeatEveryOption } from "../../test/lib/repeated-options.ts";
 import { createProgram } from "../src/program.ts";
 
 const newProgram = (): Command => createProgram(new AbortController().signal);
@@ -77,5 +78,20 @@ describe("conun --help", () => {
     expect(() => parse("conun job list --newest")).to.throw("unknown option");
     expect(() => parse("conun job describe")).to.throw("missing required argument");
     expect(() => parse("conun dev --workers many")).to.throw("is invalid");
+  });
+});
+
+describe("a repeated option", () => {
+  it("collects its values or is refused, in every command", () => {
+    const { collected, refused, dropped, untried } = repeatEveryOption(everyCommand(newProgram()));
+    expect([dropped, untried]).to.eql([[], []]);
+    expect(collected).to.include.members(["map --files", "snapshot --files", "pack --exclude-files", "map --mount"]);
+    expect(refused).to.include.members(["map --out", "map --lines", "conun --network"]);
+  });
+
+  it("may have the same value again, but cannot be given and negated", () => {
+    expect(parse("conun job map a.py --lines a --lines a --yes --yes")?.opts().lines).to.equal("a");
+    for (const flags of ["--requirements a --no-requirements", "--no-requirements --requirements a"])
+      expect(() => parse(`conun job map a.py ${flags}`)).to.throw("'--requirements' was given twice");
   });
 });

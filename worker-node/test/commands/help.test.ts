@@ -1,6 +1,7 @@
 import { everyCommand } from "@conun/cli-kit";
 import { expect } from "chai";
 import type { Command } from "commander";
+import { repeatEveryOption } from "../../../test/lib/repeated-options.ts";
 import { createProgram } from "../../src/commands/program.ts";
 
 const newProgram = (): Command => createProgram(new AbortController().signal, () => undefined);
@@ -75,5 +76,14 @@ describe("conun-worker --help", () => {
     expect(() => parse("conun-worker status --newest")).to.throw("unknown option");
     expect(() => parse("conun-worker stake add")).to.throw("missing required argument");
     expect(() => parse("conun-worker start --cores many")).to.throw("is invalid");
+  });
+});
+
+describe("a repeated option of conun-worker", () => {
+  it("collects its values or is refused, in every command", () => {
+    const { collected, refused, dropped, untried } = repeatEveryOption(everyCommand(newProgram()));
+    expect([dropped, untried]).to.eql([[], []]);
+    expect(collected).to.include("conun-worker --rpc");
+    expect(refused).to.include("conun-worker --network");
   });
 });
