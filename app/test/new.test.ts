@@ -5,6 +5,8 @@ import { doubtOf } from "../src/core/new-doubt.ts";
 import { type InputKind, type Inputs, inputsOfKind, isProgram, programFrom } from "../src/core/new-draft.ts";
 import { failureOf } from "../src/core/new-failure.ts";
 import { InputTooLarge, seeInputs, tasksOf } from "../src/core/new-inputs.ts";
+import { areIntended, withoutSecrets } from "../src/core/new-intended.ts";
+import { withoutLeftOut } from "../src/core/new-left-out.ts";
 import { MOST_INPUT_BYTES } from "../src/core/new-limits.ts";
 import { NoText } from "../src/core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../src/core/new-options.ts";
@@ -160,6 +162,25 @@ describe("a draft of a job", () => {
     expect(await found({ inputs: { from: "lines", text: `1\n${token}` } })).to.deep.equal([": access token"]);
     const table = { from: "table", name: "t.csv", text: new Blob([`key\n${token}`]) };
     expect(await found({ inputs: table })).to.deep.equal(["t.csv: access token"]);
+  });
+
+  it("posts likely secrets only when each is confirmed, and can leave their files out", async () => {
+    const file = (path) => ({ path, content: new Blob(["PASSWORD=1"]) });
+    const inputs = { from: "files", files: [file("a.txt"), file(".ssh/config")] };
+    const draft = { program: { name: "a.js", content: "1" }, data: [file(".env"), file(".env.example")], inputs };
+    const found = await secretsIn(draft);
+    expect([[], found.slice(1), found].map((some) => areIntended(found, some))).to.eql([false, false, true]);
+    const cleaned = { ...draft, ...withoutSecrets(draft, found) };
+    expect([...cleaned.data, ...cleaned.inputs.files].map(({ path }) => path)).to.eql([".env.example", "a.txt"]);
+    expect(await secretsIn(cleaned)).to.eql([]);
+  });
+
+  it("leaves version history and results folders out of a chosen folder, unless it was chosen for its results", () => {
+    const kept = (...paths) => withoutLeftOut(paths.map((path) => ({ path }))).map(({ path }) => path);
+    const results = ["runs/0.out", "runs/.conun-results/record.jsonl"];
+    expect(kept("runs.txt", ".git/HEAD", "lib/.git", ".jj/repo", ...results)).to.eql(["runs.txt"]);
+    expect(kept(...results)).to.eql(["runs/0.out"]);
+    expect(kept("0.out", ".conun-results/record.jsonl")).to.eql(["0.out"]);
   });
 
   it("doubts tasks that do not end, and those that settings would stop", () => {

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { exitCode } from "@conun/sdk";
+import { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
 import { scriptOf } from "../../test/lib/command.ts";
 import { args as printsArguments } from "../../test/lib/programs.ts";
@@ -29,36 +30,73 @@ describe("the files that commands upload and write", function () {
   });
   after(() => network?.stop());
 
-  it("every command that uploads or packs files warns of secrets, as a JSON note if asked", async () => {
+  it("every command that uploads or packs files refuses a secret, until it is excluded or allowed", async () => {
     const { path } = network;
     for (const folder of ["data", "inputs"]) {
       await mkdir(path("project", folder), { recursive: true });
-      await writeFile(path("project", folder, ".env"), "10");
+      for (const name of [".env", "a"]) await writeFile(path("project", folder, name), "10");
     }
     const [data, inputs, primes] = [path("project/data"), path("project/inputs"), example("primes")];
-    await writeFile(path("project/steps.toml"), `folder = "inputs"\n[[step]]\nprogram = "${primes}"\nfiles = "data"\n`);
-    const commands = [
-      [
-        ["job", "map", primes, inputs, "--dry-run", "--files", data],
-        [inputs, data],
-      ],
-      [["job", "run", primes, "--input", `${inputs}/.env`, "--dry-run"], [inputs]],
-      [
-        ["pipeline", "run", path("project/steps.toml"), "--dry-run"],
-        [inputs, data],
-      ],
-      [["program", "pack", primes, "--files", data, "--out", path("packed.wasm")], [data]],
-    ];
-    for (const [argv, folders] of commands) {
-      const { code, stderr } = await conun([...argv, "--log-format", "json"], env());
-      const notes = stderr
-        .trim()
-        .split("\n")
-        .map((line) => JSON.parse(line).note);
-      const named = notes.flatMap((note) => /^warning: possible secrets: (.*)\/\.env /.exec(note)?.[1] ?? []);
-      expect(named, stderr).to.have.members(folders);
+    const pipeline = async (name, top, own) => {
+      const step = `[[step]]\nprogram = "${primes}"\nfiles = ["data", "inputs/a"]\n${own}`;
+      await writeFile(path("project", name), `folder = "inputs"\n${top}\n${step}\n`);
+      return ["pipeline", "run", path("project", name), "--dry-run"];
+    };
+    const run = (argv) => conun([...argv, "--yes"], env());
+    const refused = async (argv, folder) => {
+      const { code, stderr } = await run(argv);
+      expect(stderr).to.contain(`${folder}/.env (environment file)`);
+      expect(code, stderr).to.equal(exitCode.usage);
+    };
+    const accepted = async (argv) => {
+      const { code, stderr } = await run(argv);
       expect(code, stderr).to.equal(exitCode.ok);
+    };
+    const pack = ["program", "pack", primes, "--files", data, "--out", path("packed.wasm")];
+    const single = ["job", "run", primes, "--input", `${inputs}/.env`];
+    const map = ["job", "map", primes, inputs, "--files", data];
+    await refused(pack, data);
+    await refused(["program", "snapshot", ...pack.slice(2)], data);
+    await refused(single, inputs);
+    await refused(map, inputs);
+    await refused([...map, "--allow-secret", inputs], data);
+    await refused(await pipeline("plain.toml", "", ""), inputs);
+    await refused(await pipeline("half.toml", 'exclude_files = "./inputs/.env"', ""), data);
+    await accepted([...pack, "--exclude-files", ".env"]);
+    await accepted([...single, "--allow-secret", ".env", "--dry-run"]);
+    await accepted([...map, "--exclude-files", "inputs/.env", "--allow-secret", data, "--dry-run"]);
+    await accepted(await pipeline("both.toml", 'exclude_files = "./inputs/.env"', 'allow_secret = ["data/.env"]'));
+  });
+
+  it("the SDK refuses a secret in a task's value or a script, wherever it takes one", async () => {
+    const token = `ghp_${"a1".repeat(18)}`;
+    await writeFile(network.path("token.js"), `console.log("${token}")`);
+    process.env.CONUN_DATA_DIR = network.path("data");
+    await using sdk = await Conun.connect({ network: "local" }).finally(() => delete process.env.CONUN_DATA_DIR);
+    const primes = example("primes");
+    await using stream = await sdk.stream(primes);
+    for (const attempt of [
+      () => sdk.map(primes, ["10", token]),
+      () => sdk.prepare(primes, [token]),
+      () => sdk.map(network.path("token.js"), ["10"]),
+      () => sdk.runPipeline(() => [token], [{ program: primes }], { budget: 10n ** 18n, key: "secret" }),
+      () => stream.submit(token),
+    ]) {
+      expect(await attempt().catch(({ code }) => code), String(attempt)).to.equal("SECRET_FOUND");
     }
+    const { spec } = await sdk.prepare(network.path("token.js"), [token], { allowSecret: ["inputs", "token.js"] });
+    expect(Number(spec.taskCount)).to.equal(1);
+  });
+
+  it("a commit, and results inside the project, change nothing", async () => {
+    const map = '"$@" job map ../counts.js --lines two.txt --files . --out runs/first --join all.csv --yes';
+    await writeFile(network.path("counts.js"), "console.log(1)");
+    const { code, stdout, stderr } = await shell(`set -e; mkdir kept; cd kept; seq 2 > two.txt; git init -q
+      ${map}
+      git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m two
+      ${map} --dry-run`);
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(stdout + stderr).to.contain("no task has to run");
   });
 
   it("a full disk leaves only whole results, and the same command then completes the same job", async function () {

@@ -70,20 +70,28 @@ describe("what a job's inputs include and skip", () => {
         expect((await failureOf({ [kind]: path("in") })).message).to.contain("caf\\xe9.txt is not encoded in UTF-8");
       });
 
-      it("warns of secrets in the folder, and refuses links to secrets outside it", async () => {
+      it("refuses secrets in the folder, and links to secrets outside it", async () => {
         await write({ "in/.env": "A=1", "in/notes": TOKEN, "in/z": "1", "home/.ssh/work": "", "home/token": TOKEN });
-        const { notes } = await opened({ [kind]: path("in") });
-        expect(notes).to.contain("warning: possible secrets: in/.env (environment file), in/notes (access token).");
+        expect((await failureOf({ [kind]: path("in") })).message).to.match(
+          /in\/\.env \(environment file\), \S*in\/notes \(access token\)/,
+        );
+        const chosen = await opened({ [kind]: path("in"), excludeFiles: ".env" }, { allowSecret: "notes" });
+        expect(chosen.contents).to.eql([TOKEN, "1"]);
         for (const [target, what] of [
           [".ssh/work", "credentials folder"],
           ["token", "access token"],
         ]) {
           await mkdir(path(what));
           await symlink(path("home", target), path(what, "data.txt"));
-          expect((await failureOf({ [kind]: path(what) })).message)
-            .to.match(/data\.txt is a link out/)
-            .and.contain(`${target} (${what})`);
+          expect((await failureOf({ [kind]: path(what) })).message).to.contain(`data.txt (${what})`);
         }
+      });
+
+      it("skips version history, and results that only their record shows", async () => {
+        await write({ "in/a": "1", "in/.git": "gitdir: x", "in/.hg/store": "2" });
+        await write({ "in/runs/b": "3", "in/runs/.conun-results/record.jsonl": "" });
+        expect((await opened({ [kind]: path("in") })).contents).to.eql(["1"]);
+        expect((await opened({ [kind]: path("in/runs") })).contents).to.eql(["3"]);
       });
 
       it("skips the command's own table, and the index and marker of a folder of results", async () => {
@@ -96,9 +104,13 @@ describe("what a job's inputs include and skip", () => {
     });
   }
 
-  it("warns of a secret in binary input of JSON Lines", async () => {
+  it("refuses a secret in any input of a file, also in binary input of JSON Lines", async () => {
     await write({ "in.jsonl": `{"stdinBase64": "${Buffer.from(`\x01 ${TOKEN}`).toString("base64")}"}\n` });
-    expect((await opened({ jsonl: path("in.jsonl") })).notes).to.contain("in.jsonl (access token)");
+    expect((await failureOf({ jsonl: path("in.jsonl") })).message).to.match(/^Input 0 of .* \(access token\)/);
+    await write({ "in.txt": `${"1".repeat(70_000)}\n${TOKEN}\n` });
+    expect((await failureOf({ lines: path("in.txt") })).message).to.match(/^Input 1 of /);
+    for (const allowSecret of ["inputs", "in.txt"])
+      expect((await opened({ lines: path("in.txt") }, { allowSecret })).contents).to.have.length(2);
   });
 
   it("names the subfolders that --inputs skips, and says why a folder has no inputs", async () => {
@@ -147,10 +159,10 @@ describe("what a job's inputs include and skip", () => {
     expect((await opened({ folder: path("own") })).contents).to.have.length(5);
   });
 
-  it("warns of a secret in a file of inputs", async () => {
+  it("refuses a secret in a table, and a file of inputs with a secret's name", async () => {
     await write({ "accounts.csv": `name,token\nkim,${TOKEN}\n`, ".env": "A=1\n" });
-    expect((await opened({ csv: path("accounts.csv") })).notes).to.contain("accounts.csv (access token)");
-    expect((await opened({ lines: path(".env") })).notes).to.contain(".env (environment file)");
+    expect((await failureOf({ csv: path("accounts.csv") })).message).to.contain("accounts.csv holds a likely secret");
+    expect((await failureOf({ lines: path(".env") })).message).to.contain(".env (environment file)");
   });
 
   it("says why and where a line is not JSON", async () => {

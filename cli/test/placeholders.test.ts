@@ -1,6 +1,6 @@
 import { rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
 import Papa from "papaparse";
@@ -186,13 +186,9 @@ describe("placeholders", () => {
     await rejects(fill(table("split\na\nb\ntest"), "fit {split:path}"), /Line 2: .*there is no "a"/);
   });
 
-  it("names files outside the table's folder, and refuses likely secrets among them", async () => {
-    const [own, other, key, config] = touch("sheet/.env other/a.fq other/id_rsa sheet/.ssh/config");
-    const warnings = (...paths) => namedFileWarnings(paths, path("sheet"));
-    expect((await warnings(own, other)).join("\n")).to.match(/other folders.*other\n.*possible secrets: .env/);
-    symlinkSync(key, path("sheet/reads.fq"));
-    for (const secret of [key, config, path("sheet/reads.fq")])
-      await rejects(warnings(secret), /name a possible secret/);
+  it("names files outside the table's folder", async () => {
+    const files = touch("sheet/a.fq other/a.fq");
+    expect((await namedFileWarnings(files, path("sheet"))).join()).to.match(/other folders, .*: \S*other$/);
   });
 
   it("passes any value as one argument", async () => {

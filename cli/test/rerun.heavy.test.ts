@@ -46,11 +46,12 @@ describe("a map that is repeated into its results folder", function () {
     const write = async (files) => {
       for (const [name, text] of Object.entries(files)) await writeFile(path(name), text);
     };
-    const again = (...more) =>
-      job("map", path("picky"), path("in"), "--out", path("moved"), "--join", path("all.csv"), ...more);
+    const into = (out, ...more) =>
+      job("map", path("picky"), path("in"), "--out", path(out), "--join", path("all.csv"), ...more);
+    const again = (...more) => into("moved", ...more);
     await mkdir(path("in"));
     await write({ "in/b": "1", "in/c": "2", "in/d": "x", "in/e": "4", "in/f": "5", "in/g": "6" });
-    has(await again("--out", path("named")), { code: 1, reused: 0 });
+    has(await into("named"), { code: 1, reused: 0 });
     await rename(path("named"), path("moved"));
     await write({ "in/a": "0", "in/b": "1", "in/c": "two", "moved/c": "mine", "moved/f": "mine too" });
     await refused(again, /OUTPUT_EXISTS.*moved\/c\."/);

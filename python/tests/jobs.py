@@ -77,5 +77,5 @@ def describe(arguments):
         return {"flags": arguments}
     options = dict(itertools.pairwise(arguments))
     lines = Path(options["--jsonl"]).read_text().splitlines()
-    size = sum(map(len, lines)) + sum(one.stat().st_size for one in Path(options["--files"]).iterdir())
+    size = sum(map(len, lines)) + Path(options["--function-file"]).stat().st_size
     return {"flags": arguments, "tasks": len(lines), "bytes": size, "budget": float(options.get("--budget", "nan"))}

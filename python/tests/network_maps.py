@@ -57,12 +57,22 @@ class Maps(unittest.TestCase):
 
     def test_warnings_come_before_payment_also_without_progress(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        Path(folder, ".env").write_text("KEY=1")
+        Path(folder, "runs/.conun-results").mkdir(parents=True)
+        Path(folder, "table.csv").touch()
         results = conun.map(lambda x: x * struct.calcsize("P"), [2**40], files=folder, progress=False, budget=1)
         with contextlib.redirect_stderr(io.StringIO()) as shown, warnings.catch_warnings():
             warnings.simplefilter("error", conun.ResultMayDiffer)
             self.refusal(conun.ResultMayDiffer, f"(?s){2**43}.*{2**42}.*32-bit", results)
-        self.assertRegex(shown.getvalue(), r"^conun: warning: possible secrets.*\.env")
+        self.assertRegex(shown.getvalue(), r"^conun: warning: left out results.*runs")
+
+    def test_a_secret_in_files_or_values_is_refused_until_it_is_excluded_or_allowed(self):
+        folder, token = self.enterContext(tempfile.TemporaryDirectory()), "ghp_" + "a1" * 18
+        Path(folder, ".env").write_text("KEY=1")
+        self.refusal(conun.ConunError, r"\.env \(environment file\)", conun.map(abs, [1], files=folder))
+        self.refusal(conun.ConunError, "likely secret", conun.map(lambda _: len(token), [1]))
+        chosen = {"files": folder, "exclude_files": [".env"], "allow_secret": "inputs"}
+        results = conun.map(lambda _: (len(token), os.path.exists("/data/.env")), [1], **chosen)
+        self.assertEqual(list(results), [(40, False)])
 
     def test_slow_tasks_are_posted_first_and_compared_before_the_first_result(self):
         def slow(x):

@@ -11,7 +11,7 @@ from tasks import Project, called
 
 from conun import CannotTravel
 from conun.display import Display
-from conun.files import MAX_BYTES
+from conun.options import JobOptions
 from conun.parcel import Parcel
 
 
@@ -23,9 +23,9 @@ class Files(Project):
         (self.folder / "inner").mkdir()
         (self.folder / "inner/a.txt").write_text("a")
 
-    def published(self, part, function=abs, files=None):
+    def published(self, part, function):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        Parcel(function, [], files).write(folder)
+        Parcel(function, []).write(folder)
         return sorted(path.relative_to(folder / part).as_posix() for path in (folder / part).rglob("*.*"))
 
     def test_small_functions_with_the_same_imports_make_the_same_program(self):
@@ -43,38 +43,19 @@ class Files(Project):
         self.assertNotEqual(program_of(lambda x: x + len(large)), usual)
         self.assertEqual([called(lambda x: x + len(medium), 1), called(lambda x: x + len(large), 1)], [30_001, 40_001])
 
-    def test_links_that_leave_the_folder_or_lead_nowhere_are_refused(self):
-        link = self.folder / "inner/link"
-        for target, words in [
-            (self.outside / "private", "out of the folder"),
-            ("../../private/__init__.py", "out of the folder"),
-            ("..", "folder above it"),
-            ("missing", "broken link"),
-            ("link", "broken link"),
-        ]:
-            link.symlink_to(target)
-            self.assertRaisesRegex(
-                CannotTravel, f"inner/link is a.* {words}", self.published, "data", files=self.folder
-            )
-            link.unlink()
+    def test_the_command_gets_the_named_paths_themselves(self):
+        (self.folder / "again").symlink_to("inner")
+        files = JobOptions.of(files=[self.folder / "again", self.folder / "inner/a.txt"]).files
+        arguments = Parcel(abs, [], files).write(Path(self.enterContext(tempfile.TemporaryDirectory())))
+        wanted = [f"--files={self.folder}/again", f"--files={self.folder}/inner/a.txt"]
+        self.assertEqual([one for one in arguments if one.startswith("--files")], wanted)
+        self.assertRaises(FileNotFoundError, JobOptions.of, files=[self.folder / "missing"])
 
-    def test_links_within_the_folder_and_hidden_files_are_copied(self):
-        (self.folder / "again").symlink_to(self.folder / "inner")
-        (self.folder / ".env").symlink_to("inner/a.txt")
-        wanted = [".env", "again/a.txt", "conun-function.pickle", "inner/a.txt"]
-        self.assertEqual(self.published("data", files=self.folder), wanted)
-
-    def test_too_much_is_refused_before_it_is_copied(self):
-        (self.folder / "large").touch()
-        os.truncate(self.folder / "large", MAX_BYTES + 1)
-        for files in self.folder, self.folder / "large":
-            self.assertRaisesRegex(CannotTravel, f"{files} has more than 600 MiB", self.published, "data", files=files)
-
-    def test_a_pipe_and_the_reserved_name_are_refused(self):
-        (self.folder / "conun-function.pickle").touch()
-        self.assertRaisesRegex(CannotTravel, "is reserved", self.published, "data", files=self.folder)
-        os.mkfifo(self.folder / "pipe")
-        self.assertRaisesRegex(CannotTravel, "neither a file nor", self.published, "data", files=self.folder)
+    def test_own_requirements_are_not_given_twice(self):
+        for flags in ["--requirements", "mine.txt"], ["--no-requirements"]:
+            parcel = Parcel(abs, [])
+            JobOptions.of(options=flags).warnings_of(parcel)
+            self.assertNotIn("--requirements", parcel.write(Path(self.enterContext(tempfile.TemporaryDirectory()))))
 
     def test_modules_behind_links_are_refused_only_if_they_are_imported(self):
         (self.folder / "linked.py").symlink_to("../private/__init__.py")
@@ -94,6 +75,6 @@ class Files(Project):
         with contextlib.redirect_stderr(io.StringIO()) as shown:
             display = Display(False)
             job = display.begin(1)
-            for note in "packing", "warning: possible secrets", "plan\n\ntask 3 failed", "warning: posting anyway":
+            for note in "packing", "warning: skipped links", "plan\n\ntask 3 failed", "warning: posting anyway":
                 display.command_note(job, note, "plan" if note.startswith("plan") else None)
-        self.assertRegex(shown.getvalue(), "(?s)^conun: warning: possible secrets.*posting anyway.*task 3 failed")
+        self.assertRegex(shown.getvalue(), "(?s)^conun: warning: skipped links.*posting anyway.*task 3 failed")

@@ -53,7 +53,7 @@ class Native(unittest.TestCase):
         job = JobOptions.of(step_price=1e-7, relay=False, keeper=True, prepaid=True, replicas=2)
         self.assertEqual(job.flags, ["--step-price=0.000000100000000000", "--no-relay", "--prepaid", "--replicas=2"])
         self.assertRaisesRegex(TypeError, "True or False", JobOptions.of, relay="no")
-        self.assertRaisesRegex(TypeError, "one file or one folder", JobOptions.of, files=["a.csv"])
+        self.assertRaisesRegex(TypeError, "a path or a list of paths", JobOptions.of, files=[1])
 
     def test_options_that_make_no_sense_are_refused_at_once(self):
         cases = [({"native": True}, "needs a pool"), ({"gpus": 1}, "add native=True"), ({"gpu": 1}, "no option gpu=")]

@@ -127,6 +127,7 @@ ${KEYWORDS.map((name) => `    ${keyOf(name)}: ${PYTHON_TYPES[FIELDS[name].kind]}
 SWITCHES = ${ofKind("switch")}
 OPT_OUTS = ${ofKind("optOut")}
 AMOUNTS = ${ofKind("amount")}
+LISTS = ${ofKind("list")}
 MIN_CONFIDENCE = ${CONFIDENCE_RANGE.min}
 MAX_CONFIDENCE = ${CONFIDENCE_RANGE.max}
 NEED_POOL = ${needing("pool")}

@@ -32,7 +32,7 @@ describe("the job request", () => {
       return json(toOptions({ [name]: value })) === json(toOptions({}));
     });
     expect(dropped.join(" ")).to.equal(
-      "native image env base python platform threads processes gpus gpuMemory disk mount models compare",
+      "native image env base python platform threads processes gpus gpuMemory disk mount models compare excludeFiles allowSecret",
     );
   });
 

@@ -17,7 +17,9 @@ describe("where a native script finds its files", () => {
     const folder = folderOf({ "main.py": text, ...project });
     const notices = [];
     const options = { files: files && join(folder, files), onNotice: (notice) => notices.push(notice) };
-    const [layer] = await scriptFileLayers(join(folder, "main.py"), new Map([["main.py", Buffer.from(text)]]), options);
+    const {
+      layers: [layer],
+    } = await scriptFileLayers(join(folder, "main.py"), new Map([["main.py", Buffer.from(text)]]), options);
     const entries = layer ? await unpackTar(await buffer(layer.open())) : [];
     const links = entries.filter(({ header }) => header.type === "link").map(({ header }) => header.name);
     const isPlain = entries.some(({ header }) => header.name === "opt/conun/sent" && header.linkname === "../../data");
@@ -106,7 +108,9 @@ describe("where a native script finds its files", () => {
   it("has empty folders, and dates that a ZIP archive can hold", async () => {
     const files = folderOf({ a: "" });
     mkdirSync(join(files, "plots"));
-    const [layer] = await scriptFileLayers("main.py", new Map(), { files });
+    const {
+      layers: [layer],
+    } = await scriptFileLayers("main.py", new Map(), { files });
     const headers = (await unpackTar(await buffer(layer.open()))).map(({ header }) => header);
     expect(headers.map(({ name }) => name)).to.include("data/plots/");
     expect(new Set(headers.map(({ mtime }) => mtime.getUTCFullYear()))).to.deep.equal(new Set([2000]));

@@ -10,6 +10,7 @@ import { expect } from "chai";
 import { decodeFileList, encodeFileList, filesArgument } from "../src/files/file-list.ts";
 import { InputCache } from "../src/node/containers/input-cache.ts";
 import { TaskFiles } from "../src/node/files/task-files.ts";
+import { Selection } from "../src/node/upload/selection.ts";
 import { loadingComparer, loadOutput, withStoredFiles } from "../src/requester/pools/stored-results.ts";
 import { compareResults } from "../src/requester/verify/compare-stored.ts";
 import { isMismatch } from "../src/requester/verify/finding.ts";
@@ -62,7 +63,10 @@ describe("the files of container tasks", function () {
     symlinkSync("../outside", join(folder, "in/link"));
     const links = [];
     const list = () =>
-      new TaskFiles((link) => links.push(link)).listOf({ files: { x: join(folder, "in") } }, (_, size) => size);
+      new TaskFiles({ selection: new Selection({}), onOutside: (link) => links.push(link) }).listOf(
+        { files: { x: join(folder, "in") } },
+        (_, size) => size,
+      );
     expect(await list()).to.eql({ files: [["x/link", 3]], folders: ["x/empty"] });
     expect(links).to.eql([join(folder, "in/link")]);
     symlinkSync("..", join(folder, "in/empty/up"));
@@ -73,7 +77,10 @@ describe("the files of container tasks", function () {
     const listed = (...names) => {
       const sent = mkdtempSync(join(folder, "in"));
       for (const name of names) writeFileSync(Buffer.from(`${sent}/${name}`, "latin1"), "");
-      return new TaskFiles(() => undefined).listOf({ files: { x: sent } }, () => 0);
+      return new TaskFiles({ selection: new Selection({}), onOutside: () => undefined }).listOf(
+        { files: { x: sent } },
+        () => 0,
+      );
     };
     const names = [".conun-notes", "CON", "a.", "a:b", "a\\b", "b ", "con", "n".repeat(255)];
     const { files } = await listed(...names, ".conun-0123.partial");

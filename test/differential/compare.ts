@@ -62,7 +62,7 @@ export function describeCases(isSelected: (one: Case) => boolean): void {
       const ran = await runProcess([...(await native(path)), ...one.args], { cwd, stdin: one.stdin, seconds: 300 });
       // Two programs that fail alike for a typing error would compare nothing.
       if (one.topic !== "exit") expect(ran.exit, ran.stderr).to.equal(0);
-      return resultOf(ran.exit, ran.stdout, await readFiles(cwd));
+      return resultOf(ran.exit, ran.stdout, await readFiles({ files: cwd, allowSecret: "*" }));
     }
 
     async function pack(files: [string, string][]) {

@@ -4,7 +4,9 @@ import { texts } from "./language.ts";
 export const uploadWords = texts({
   en: {
     secrets: "This job may contain secrets.",
-    secretsHint: "Anyone can read what you post. Remove them first.",
+    secretsHint: "Anyone can read what you post. Remove them, or confirm that you mean to send them.",
+    leaveOut: "Leave these files out",
+    intended: "Send them on purpose",
     more: (count: number) => `and ${count} more`,
     "version history": "version history",
     "credentials folder": "credentials folder",
@@ -25,7 +27,9 @@ export const uploadWords = texts({
   },
   ko: {
     secrets: "이 작업에 비밀 정보가 들어 있을 수 있습니다.",
-    secretsHint: "올린 내용은 누구나 읽을 수 있습니다. 올리기 전에 제거하세요.",
+    secretsHint: "올린 내용은 누구나 읽을 수 있습니다. 제거하거나, 의도적으로 보내는 것임을 확인하세요.",
+    leaveOut: "이 파일 제외하기",
+    intended: "의도적으로 보냅니다",
     more: (count: number) => `외 ${count}개`,
     "version history": "버전 관리 기록",
     "credentials folder": "인증 정보 폴더",

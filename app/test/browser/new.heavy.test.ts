@@ -29,9 +29,16 @@ describe("posting work, in a real browser", function () {
     await page.locator("[data-drop=data] input[multiple]").setInputFiles(env);
     await page.locator(".new-secrets", { hasText: ".env (environment file)" }).waitFor();
     await page.getByText("Left out: the totals in line 7.").waitFor();
+    const post = page.locator(".new-post > button");
+    await page.getByLabel("Send them on purpose").check();
+    await page.locator(".new-post > button:enabled").waitFor();
+    await page.getByLabel("Send them on purpose").uncheck();
+    expect(await post.isDisabled()).to.equal(true);
     expect(await page.locator(".new-table p").allTextContents()).to.have.length(3);
     expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim;100;2$/);
     expect(await barriers(page)).to.deep.equal([]);
+    await page.getByRole("button", { name: "Leave these files out" }).click();
+    await page.locator(".new-secrets").waitFor({ state: "detached" });
     await page.getByLabel("Include unit and total rows as tasks").check();
     await page.locator(".new-seen", { hasText: "4 tasks" }).waitFor();
     await page.getByLabel("Header line number").fill("1");

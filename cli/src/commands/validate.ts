@@ -20,6 +20,7 @@ import { nativeProgramAt } from "./program/native/program.ts";
 import { usualPrice } from "./program/price.ts";
 import { readProgram, type SourceOptions } from "./program/source.ts";
 import { runTrial } from "./program/trial.ts";
+import { uploadOptionsOf } from "./program/upload-options.ts";
 
 export interface CheckOptions extends SourceOptions {
   readonly input?: string;
@@ -55,7 +56,7 @@ export async function validateCommand(
   const stdin =
     input === undefined && expected === undefined && !native ? undefined : await readInput(context.signal, input);
   const modules: string[] = [];
-  const { bytes } = await readProgram(context, path, source, (paths) => modules.push(...paths));
+  const { bytes } = await readProgram(context, path, { ...source, out }, (paths) => modules.push(...paths));
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
   const { signal } = context;
   const { programId, module, info } = await pool
@@ -78,7 +79,16 @@ export async function validateCommand(
     program &&
     tried &&
     (await checkNatively(
-      { program, modules, files: source.files, args: arg ?? [], stdin, interpreter, seconds, signal },
+      {
+        program,
+        modules,
+        files: uploadOptionsOf({ ...source, out }),
+        args: arg ?? [],
+        stdin,
+        interpreter,
+        seconds,
+        signal,
+      },
       { exit: tried.kind === "halted" ? tried.code % 256 : "crash", stdout, files: left.files },
     ));
   context.out.result(

@@ -16,6 +16,7 @@ from .errors import Caller
 from .initializer import Initializer
 from .iterables import is_passive
 from .job_name import name_of
+from .files import Files
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request
@@ -45,7 +46,7 @@ class Executor(concurrent.futures.Executor):
         max_tasks_per_child: int | None = None,
         budget: float | Decimal | None = None,
         network: str | None = None,
-        files: str | os.PathLike[str] | None = None,
+        files: Files = None,
         progress: bool = True,
         options: Sequence[str] = (),
         seed: int | None = None,

@@ -1,5 +1,6 @@
 """Turns the options of a job into the flags of `conun job map`, which checks their values and combinations."""
 
+import os
 import sys
 from collections.abc import Mapping
 from decimal import Decimal
@@ -7,7 +8,7 @@ from numbers import Real
 from typing import Any
 
 from .budget import con_text, wei_of
-from .request import AMOUNTS, MAX_CONFIDENCE, MIN_CONFIDENCE, NEED_NATIVE, OPT_OUTS, SWITCHES, Request
+from .request import AMOUNTS, LISTS, MAX_CONFIDENCE, MIN_CONFIDENCE, NEED_NATIVE, OPT_OUTS, SWITCHES, Request
 
 
 def check_confidence(value: object) -> None:
@@ -29,9 +30,9 @@ def flag_of(name: str, value: Any) -> str | None:
         return None if value else f"--no-{flag}"
     if name == "confidence":
         check_confidence(value)
-    if name in ("compare_ignore", "models") and not isinstance(value, str):
-        value = ",".join(value)
-    if name == "models" and not value:
+    if name in ("compare_ignore", *LISTS) and not isinstance(value, str | os.PathLike):
+        value = ",".join(map(os.fspath, value))
+    if name in LISTS and not value:
         return None
     return f"--{flag}={con_text(wei_of(value)) if name in AMOUNTS else value}"
 

@@ -26,7 +26,7 @@ class JobState:
             paths += [place / "requirements.txt"] if place.is_dir() else [place, place.parent / "requirements.txt"]
         for path in paths:
             paths += paths_named_in(path).difference(paths)
-        self._paths = [*paths, *filter(None, [options.files])]
+        self._paths = [*paths, *options.files]
         self._libraries = [entry for entry in sys.path if is_library(Path(entry).resolve())]
         self._first = self._current()
 

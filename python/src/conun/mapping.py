@@ -12,6 +12,7 @@ from .display import Display
 from .errors import Caller, TaskFailed
 from .generators import Seed
 from .job_name import name_flags, name_of
+from .files import Files
 from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
 from .request import Request
@@ -26,7 +27,7 @@ R = TypeVar("R")
 class Options(Request, total=False):
     budget: float | Decimal | None
     network: str | None
-    files: str | os.PathLike[str] | None
+    files: Files
     ordered: bool
     progress: bool
     options: Sequence[str]
@@ -81,7 +82,7 @@ def map(
     *more: Iterable[Any],
     budget: float | Decimal | None = None,
     network: str | None = None,
-    files: str | os.PathLike[str] | None = None,
+    files: Files = None,
     ordered: bool = True,
     return_exceptions: bool = False,
     progress: bool = True,
@@ -95,7 +96,9 @@ def map(
 
     budget: the most that it may cost, in CON. Needed unless the network's CON is play money or a lab's quota.
     network: its name; else the one that the command `conun` is configured with.
-    files: a folder or a file that the function finds below /data.
+    files: a folder or a file that the function finds below /data, or a list of them, which keep their paths.
+    exclude_files: names and patterns to leave out of those.
+    allow_secret: files to send although they seem to hold secrets; "inputs" stands for the function's values.
     ordered: results come in the order of the inputs; else as they arrive.
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     progress: False shows nothing but warnings.

@@ -4,7 +4,6 @@ import dataclasses
 import inspect
 import itertools
 import operator
-import os
 from collections.abc import Sequence
 from decimal import Decimal
 from pathlib import Path
@@ -12,10 +11,11 @@ from typing import Unpack
 
 from .budget import wei_of
 from .errors import Caller, CannotTravel
+from .files import Files, paths_of
 from .flags import request_flags
 from .generators import SEED_BITS, Seed, is_derived, new_system_seed, system_seed
 from .network_pool import require_network_pool
-from .packages import packages_for
+from .packages import PACKAGE_FLAGS, packages_for
 from .parcel import Parcel
 from .reimport import IMPORT_SECONDS, describe_unsent
 from .request import NEED_POOL, Request
@@ -65,7 +65,7 @@ class JobOptions:
     # In wei.
     budget: int | None
     network_flags: list[str]
-    files: Path | None
+    files: tuple[Path, ...]
     progress: bool
     # The requester's further options of the command.
     flags: list[str]
@@ -81,7 +81,7 @@ class JobOptions:
     def of(
         budget: float | Decimal | None = None,
         network: str | None = None,
-        files: str | os.PathLike[str] | None = None,
+        files: Files = None,
         progress: bool = True,
         options: Sequence[str] = (),
         seed: Seed | None = None,
@@ -91,8 +91,6 @@ class JobOptions:
     ) -> "JobOptions":
         if isinstance(options, str):
             raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
-        if not isinstance(files, str | os.PathLike | None):
-            raise TypeError('Give files as one file or one folder: files="tables".')
         flags = [str(one) for one in options]
         if any(one.partition("=")[0] == "--seed" for one in flags):
             raise TypeError("Give the seed as an argument of its own: seed=7.")
@@ -113,7 +111,7 @@ class JobOptions:
         return JobOptions(
             budget=None if budget is None else wei_of(budget),
             network_flags=network_flags,
-            files=None if files is None else Path(files).resolve(strict=True),
+            files=paths_of(files),
             progress=progress,
             flags=[*request_flags(request), *flags],
             seed=chosen_seed(seed),
@@ -142,7 +140,7 @@ class JobOptions:
 
     def warnings_of(self, parcel: Parcel) -> list[str]:
         """Also chooses the packages of a native job, which can add warnings or refuse it."""
-        parcel.has_env = any(one.partition("=")[0] == "--env" for one in self.flags)
+        parcel.has_own_packages = any(one.partition("=")[0] in PACKAGE_FLAGS for one in self.flags)
         if self.is_native and (packages := packages_for(parcel.imports(), self.flags)):
             parcel.packages = packages
             parcel.warnings.extend(packages.warnings)

@@ -26,6 +26,9 @@ DECLARE = "list the packages in the script's PEP 723 header or in requirements.t
 
 announced: set[str] = set()
 
+# These options take the place of the project's requirements.
+PACKAGE_FLAGS = {"--env", "--requirements", "--no-requirements"}
+
 
 def project() -> Path:
     """Where the command looks for requirements: the requester's script, or a notebook's folder."""
@@ -76,7 +79,7 @@ class Selection:
 def packages_for(imports: Mapping[str, Need], flags: Sequence[str]) -> Selection | None:
     """None if the job declares its packages. flags: those of the command."""
     given = {flag.partition("=")[0] for flag in flags}
-    if given & {"--env", "--requirements", "--no-requirements"} or is_declared(project()):
+    if given & PACKAGE_FLAGS or is_declared(project()):
         return None
     return select(imports, installation(), has_base="--base" in given)
 

@@ -19,7 +19,6 @@ from .edits import describe_edit
 from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
-from .files import copy_files
 from .generators import Seed, derived_seed, task_seed
 from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings, describe_warning_filters
@@ -40,7 +39,7 @@ SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
 TRIAL_INPUTS = 2
 # A function within these limits is sent with each input. The program is then the same for all functions with the same
-# imports, and workers that have it start at once. The command searches the first 48 KiB of the inputs for secrets.
+# imports, and workers that have it start at once.
 INLINE_FUNCTION_BYTES, INLINE_TOTAL_BYTES = 32 * 2**10, 4 * 2**20
 # What most functions need of cloudpickle. It is always sent, so that it does not change the program either.
 USUAL_HELPERS = {"_function_setstate", "_make_cell", "_make_empty_cell", "_make_function", "subimport"}
@@ -52,8 +51,8 @@ class Parcel:
     # Whether a container runs all its tasks in one process.
     keeps_process = False
 
-    # Whether an environment.yml takes the place of the requirements.
-    has_env = False
+    # Whether the job's options take the place of the project's requirements.
+    has_own_packages = False
     # Of a native job that declares none.
     packages: Selection | None = None
 
@@ -61,7 +60,7 @@ class Parcel:
         self,
         function: Any,
         calls: Iterable[Call],
-        files: Path | None = None,
+        files: tuple[Path, ...] = (),
         seed: Seed = 0,
         is_native: bool = False,
         is_seeded: bool = True,
@@ -163,15 +162,12 @@ class Parcel:
         preferences = f"ALLOW_PICKLE = {allow_pickle}\nHAS_SECTIONS = {has_sections}\nLOG_LEVELS = {log_levels()!a}\n"
         (program / "conun" / "remote" / "preferences.py").write_text(preferences)
         data.mkdir()
-        if self.files:
-            copy_files(self.files, data, self._is_native)
-        if (data / FUNCTION).exists():
-            raise CannotTravel(f"The name {FUNCTION} is reserved: rename that file in {self.files}.")
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
             file.writelines(json.dumps(self._task(index)) + "\n" for index in range(len(self.inputs)))
-        arguments = [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data)]
-        if self.has_env:
+        arguments = [str(program / SCRIPT), "--jsonl", str(inputs), "--function-file", str(data / FUNCTION)]
+        arguments += [f"--files={path}" for path in self.files]
+        if self.has_own_packages:
             return arguments
         return [*arguments, "--requirements", str(self.packages.write(folder) if self.packages else project())]
 

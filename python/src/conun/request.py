@@ -50,11 +50,14 @@ class Request(TypedDict, total=False):
     tolerance: float | None
     compare: str | os.PathLike[str] | None
     compare_ignore: str | None
+    exclude_files: str | Sequence[str] | None
+    allow_secret: str | Sequence[str] | None
 
 
 SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
+LISTS = ["models", "exclude_files", "allow_secret"]
 MIN_CONFIDENCE = 0.5
 MAX_CONFIDENCE = 0.999999
 NEED_POOL = ["private", "native", "env"]

@@ -27,7 +27,7 @@ def texts_in(trees: Iterable[ast.AST], pickles: Iterable[bytes]) -> Iterator[str
             yield pickled[match.end() : match.end() + match[1][0]].decode(errors="replace")
 
 
-def describe_searched(texts: Iterable[str], names: set[str], modules: set[str], files: Path | None) -> str | None:
+def describe_searched(texts: Iterable[str], names: set[str], modules: set[str], files: tuple[Path, ...]) -> str | None:
     """names: those of the code's variables and attributes. modules: the requester's, whose folders are sent."""
     if not names & SEARCHING:
         return None
@@ -37,13 +37,16 @@ def describe_searched(texts: Iterable[str], names: set[str], modules: set[str], 
     return next((f"The function may look for {path}, which is on this machine. {ADVICE}" for path in unsent), None)
 
 
-def is_unsent(path: str, files: Path | None) -> bool:
+def is_unsent(path: str, files: tuple[Path, ...]) -> bool:
     if path.endswith(".py") or not os.path.exists(path):
         return False
     if os.path.isabs(path):
         return is_in_project(path)
     places = os.path.normpath(path), re.sub(r"^(\./)?data(/|$)", "", path)
-    return not files or not any((files / one).exists() if files.is_dir() else one == files.name for one in places)
+    if len(files) != 1:
+        return not any(Path(path).absolute().is_relative_to(one) or one.is_relative_to(Path(path).absolute()) for one in files)
+    [only] = files
+    return not any((only / one).exists() if only.is_dir() else one == only.name for one in places)
 
 
 def describe_file_times(names: set[str]) -> str | None:

@@ -19,6 +19,14 @@ class ExecutorSettings(ExecutorSettingsBase):  # type: ignore[misc]
         default=None,
         metadata={"help": "Files and folders that every job gets besides its inputs, separated by commas."},
     )
+    exclude_files: Optional[str] = field(
+        default=None,
+        metadata={"help": "Names and patterns to leave out of the folders that jobs get, separated by commas."},
+    )
+    allow_secret: Optional[str] = field(
+        default=None,
+        metadata={"help": "Files that jobs get although they seem to hold secrets, separated by commas."},
+    )
     mounts: Optional[str] = field(
         default=None,
         metadata={"help": "Names of the workers' folders whose inputs under /mnt/NAME are read in place."},
@@ -34,4 +42,6 @@ class ExecutorSettings(ExecutorSettingsBase):  # type: ignore[misc]
             *([f"--pool={self.pool}"] if self.pool else []),
             *([f"--budget={self.budget}", "--yes"] if self.budget else []),
             *(["--private"] if self.private else []),
+            *([f"--exclude-files={self.exclude_files}"] if self.exclude_files else []),
+            *([f"--allow-secret={self.allow_secret}"] if self.allow_secret else []),
         ]

@@ -10,6 +10,10 @@ export const sdkErrors = {
   }),
   ...errorTable(exitCode.usage, {
     ARGUMENT_INVALID: ["An argument is missing, malformed or out of range.", "Correct the argument that is named."],
+    SECRET_FOUND: [
+      "A file, source or input that the job would upload probably holds a secret.",
+      "Leave it out with `--exclude-files`, or send it on purpose with `--allow-secret`.",
+    ],
     AMOUNT_INVALID: ["The text is not a CON amount, or has more than 18 decimals.", 'Write amounts of CON like "1.5".'],
     NETWORK_UNKNOWN: [
       "No network of this name is defined.",

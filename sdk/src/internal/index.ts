@@ -27,6 +27,7 @@ export { RecentValues } from "../recent-values.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/plan/confirmable.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";
+export { isResultsMarker } from "../scripts/files.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";
 export { totalSize } from "../sizes.ts";
 export { steadyNow } from "../steady-time.ts";

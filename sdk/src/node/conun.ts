@@ -180,7 +180,13 @@ export class Conun extends BrowserConun {
 
   async #built(program: Program, options: WithContainer<EstimateOptions>): Promise<Program> {
     const [given] = containerOptionsIn(options);
-    if (given === undefined) return program;
+    if (given === undefined) {
+      // The loader of paths takes no options.
+      const { allowSecret, signal } = options;
+      const isPath =
+        (typeof program === "string" || program instanceof URL) && !/^(https?|data|blob):/.test(String(program));
+      return isPath && allowSecret !== undefined ? buildProgram(String(program), { allowSecret, signal }) : program;
+    }
     if (!options.native && !options.image && !options.env) {
       throw failure("ARGUMENT_INVALID", `${given}: this option needs \`native\` or \`image\`.`);
     }

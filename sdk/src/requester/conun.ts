@@ -140,11 +140,19 @@ export class Conun {
     const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
-    const { prepareJob, saltOf, withLink } = await onDemand();
+    const { prepareJob, saltOf, searchedInputs, withLink } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
     const linked = withLink(saltOf(requester, options.key), { ...options, checkpoints });
     return asOperation(options, () =>
-      prepareJob(this.client, storage, loaded, inputs, linked.options, linked.salt, requireKey),
+      prepareJob(
+        this.client,
+        storage,
+        loaded,
+        searchedInputs(inputs, options),
+        linked.options,
+        linked.salt,
+        requireKey,
+      ),
     );
   }
 
@@ -178,7 +186,7 @@ export class Conun {
    * is another, or it can cost more than the `budget`. A failure after the posting was sent has `details.jobId`, as in {@link submit}.
    *
    * @throws ConunError `PROGRAM_REFUSED`, `TASK_TOO_LONG`, `BUDGET_TOO_SMALL`, `BALANCE_TOO_LOW` or with `prepaid` `PREPAID_TOO_LOW`,
-   * `KEY_REUSED`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
+   * `KEY_REUSED`, `SECRET_FOUND`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
    */
   async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
     checkPrivateOption(options);
@@ -210,8 +218,9 @@ export class Conun {
   #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
     const { key, signal } = options;
     const post = async (): Promise<Job> => {
-      const { Posting } = await onDemand();
-      const work = { program: await this.load(program, signal), inputs: () => inputs, options };
+      const { Posting, searchedInputs } = await onDemand();
+      const searched = searchedInputs(inputs, options);
+      const work = { program: await this.load(program, signal), inputs: () => searched, options };
       return asOperation(options, () => new Posting(this, work).post());
     };
     if (key === undefined) return post();
@@ -257,7 +266,7 @@ export class Conun {
     const { checkedOutputs } = await pipelines();
     const joining = { ...options, group, reads, onLeftOut };
     const source = await asOperation(options, () => checkedOutputs(this, sources, this.#requireStorages(), joining));
-    return this.map(program, source.read(), { ...source.stored, ...options });
+    return this.map(program, source.read(), { ...source.stored, ...options, ...(await onDemand()).SEARCHED });
   }
 
   /**
@@ -275,8 +284,9 @@ export class Conun {
     options: PipelineOptions,
   ): Promise<readonly PipelineStage[]> {
     const { runPipeline } = await pipelines();
+    const { searchedInputs } = await onDemand();
     return asOperation({ signal: options.signal }, () =>
-      runPipeline(this, this.#requireStorages(), inputs, steps, options),
+      runPipeline(this, this.#requireStorages(), () => searchedInputs(inputs(), options), steps, options),
     );
   }
 

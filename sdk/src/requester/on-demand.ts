@@ -12,6 +12,7 @@ export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";
 export { readLogs } from "./logs/read.ts";
 export { JobEngine } from "./loop/engine.ts";
 export { estimateJob } from "./plan/estimate.ts";
+export { SEARCHED, searchedInputs } from "./plan/input-secrets.ts";
 export { onlyFirstSegment, stoppedRun } from "./plan/segment-errors.ts";
 export { Posting } from "./posting/posting.ts";
 export { startRun, submitJob } from "./posting/submit.ts";

@@ -2,6 +2,7 @@ import type { TaskResult } from "@conun/vm";
 import type { ConunError } from "../errors/error.ts";
 import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
+import type { SecretOptions } from "../scripts/secrets.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
 import type { Measurement, MeasuringProgress } from "./local/measure.ts";
@@ -77,7 +78,7 @@ export interface CheckpointOptions {
 }
 
 /** How a job is to be run. */
-export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> {
+export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> {
   /** Wei of CON that the job may cost at most, fees included. All of it is escrowed; what is not spent comes back. */
   readonly budget: bigint;
   /** Only members of this pool may claim: its number, `NUMBER@MANAGER`, or the name of one that the signer manages. */

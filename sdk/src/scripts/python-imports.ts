@@ -30,6 +30,8 @@ export function pythonImports(text: string): PythonImport[] {
       ? names.map((module) => ({ module, names: [], place }))
       : [{ module: from, names, place }];
   });
-  const named = [...text.matchAll(IMPORT_BY_NAME)].map(([, module = ""]) => ({ module, names: [], place: "tried" }));
+  // Short strings stay, because they hold the names.
+  const calls = text.replace(COMMENTS_AND_STRINGS, (match) => (/^(#|"""|''')/.test(match) ? "" : match));
+  const named = [...calls.matchAll(IMPORT_BY_NAME)].map(([, module = ""]) => ({ module, names: [], place: "tried" }));
   return [...stated, ...named] as PythonImport[];
 }

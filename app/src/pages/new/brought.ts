@@ -2,12 +2,10 @@ import type { Brought } from "../../core/new-draft.ts";
 
 const natural = new Intl.Collator("en", { numeric: true });
 
-/** Without what systems leave behind in folders; `file2` stands before `file10`. */
+/** Without version history, results folders and what systems leave behind in folders; `file2` stands before `file10`. */
 async function tidy(files: readonly Brought[]): Promise<readonly Brought[]> {
-  const { isJunk } = await import("@conun/sdk/scripts");
-  return files
-    .filter(({ path }) => !path.split("/").some(isJunk))
-    .sort((a, b) => natural.compare(a.path, b.path) || (a.path < b.path ? -1 : 1));
+  const { withoutLeftOut } = await import("../../core/new-left-out.ts");
+  return withoutLeftOut(files).sort((a, b) => natural.compare(a.path, b.path) || (a.path < b.path ? -1 : 1));
 }
 
 /** Files of a chosen folder by their paths in it; others by their names. */

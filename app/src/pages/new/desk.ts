@@ -35,6 +35,8 @@ export class Desk {
   readonly refused = signal<string | undefined>(undefined);
   /** What the latest trial found in the program, its files and the inputs. */
   readonly secrets = signal<readonly LikelySecret[]>([]);
+  /** The findings that the user means to send. */
+  readonly intendedSecrets = signal<readonly LikelySecret[]>([]);
   /** Paths of the files that the last addition replaced. */
   readonly overwritten = signal<{ readonly part: "data" | "inputs"; readonly paths: readonly string[] } | undefined>(
     undefined,
@@ -126,6 +128,7 @@ export class Desk {
   renew(): void {
     this.key = randomName();
     this.sending.value = undefined;
+    this.intendedSecrets.value = [];
     void keep({ key: this.key, sending: undefined });
   }
 

@@ -37,6 +37,8 @@ export type DraftWish = {
       /** Under which the job is posted once; `again` if that may have happened before. */
       readonly key: string;
       readonly again: boolean;
+      /** The likely secrets that the user means to send. */
+      readonly intended: readonly LikelySecret[];
     }
 );
 
@@ -67,7 +69,7 @@ export type Problem =
   | { readonly problem: "setting"; readonly setting: Setting }
   | { readonly problem: "inputTooLarge"; readonly path: string }
   | { readonly problem: "table"; readonly table: TableProblem }
-  | { readonly problem: "dataTooLarge" | "codeTooLarge" | "noText" | "noTasks" | "noRoom" }
+  | { readonly problem: "dataTooLarge" | "codeTooLarge" | "noText" | "noTasks" | "noRoom" | "secrets" }
   /** The SDK says itself what is wrong. */
   | { readonly problem: "sdk"; readonly code: string; readonly message: string; readonly hint: string };
 

@@ -6,6 +6,7 @@ import { go, href } from "../../browser/place.ts";
 import { bytes } from "../../core/format.ts";
 import { paysInCon } from "../../core/gas.ts";
 import { doubtOf } from "../../core/new-doubt.ts";
+import { areIntended } from "../../core/new-intended.ts";
 import { typeOfPieces } from "../../core/pieces.ts";
 import { readProject } from "../../data/economy/research.ts";
 import { network } from "../../data/network.ts";
@@ -80,6 +81,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
   const { estimate, state, tried } = desk.trial.value;
   const isReady = state === "done" && estimate !== undefined;
   const doubt = isReady ? doubtOf(tried, estimate) : undefined;
+  const hasSecrets = !areIntended(desk.secrets.value, desk.intendedSecrets.value);
   const isSound = !tried.some(({ ending, trap }) => ending !== "well" && trap !== "outOfSteps");
 
   const store = async (conun: Conun, over: AbortSignal): Promise<StoredJob | { readonly posted: string }> => {
@@ -88,8 +90,9 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
       throw new Error("nothing to post");
     const wish = { wish: "store", draft, network: network(), version: desk.version, requester: conun.address } as const;
     const again = desk.sending.peek() !== undefined;
+    const intended = desk.intendedSecrets.peek();
     const stored = await desk.workshop.fulfil(
-      { ...wish, estimate, mediaType: mediaTypeOf(tried, draft.columns), key: desk.key, again },
+      { ...wish, estimate, mediaType: mediaTypeOf(tried, draft.columns), key: desk.key, again, intended },
       (news) => {
         if (news.news === "storing") step.value = { step: "storing", bytes: news.bytes, of: news.of };
       },
@@ -167,13 +170,13 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
       {now.step === "storing" ? <Progress {...now} cancel={() => working.value?.abort()} /> : null}
       {now.step === "failed" ? <Failed desk={desk} error={now.error} /> : null}
       {now.step === "poor" ? <Poor {...now} budget={estimate?.spec.budget ?? 0n} then={start} /> : null}
-      <SecretsNote found={desk.secrets.value} />
+      <SecretsNote desk={desk} />
       {doubt === undefined || estimate === undefined ? null : <DoubtNote of={doubt} estimate={estimate} desk={desk} />}
       {now.step === "storing" || now.step === "poor" ? null : (
         <button
           type="button"
           class={isSound ? "button" : "button quiet"}
-          disabled={!isReady || now.step === "preparing" || (doubt !== undefined && !desk.isSure.value)}
+          disabled={!isReady || hasSecrets || now.step === "preparing" || (doubt !== undefined && !desk.isSure.value)}
           onClick={start}
         >
           {now.step === "preparing" ? t.preparing : isSound ? t.post : t.postAnyway}

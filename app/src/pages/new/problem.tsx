@@ -7,6 +7,7 @@ import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import { tableWords } from "../../text/table.ts";
+import { uploadWords } from "../../text/upload.ts";
 import type { Problem } from "./messages.ts";
 
 export const LANGUAGES = { javascript: "JavaScript", python: "Python", ruby: "Ruby" } as const;
@@ -70,6 +71,8 @@ function wordsOf(problem: Problem, name: string): Words {
     case "noRoom":
     case "noTasks":
       return { message: t[problem.problem] };
+    case "secrets":
+      return { message: uploadWords.secrets, hint: uploadWords.secretsHint };
     case "table":
       return tableProblem(problem.table);
     case "sdk":

@@ -11,6 +11,7 @@ import { moneyOf } from "../../core/money.ts";
 import type { Draft } from "../../core/new-draft.ts";
 import { failureOf } from "../../core/new-failure.ts";
 import { InputTooLarge, seeInputs, tasksOf } from "../../core/new-inputs.ts";
+import { areIntended } from "../../core/new-intended.ts";
 import { NoText } from "../../core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../../core/new-options.ts";
 import { secretsIn } from "../../core/new-secrets.ts";
@@ -108,7 +109,9 @@ async function repost(wish: RepostWish): Promise<PreparedRepost> {
 
 async function fulfil(wish: DraftWish): Promise<Done> {
   const { draft, version } = wish;
-  if (wish.wish === "try") tell({ news: "secrets", secrets: await secretsIn(draft) });
+  const secrets = await secretsIn(draft);
+  if (wish.wish === "try") tell({ news: "secrets", secrets });
+  else if (!areIntended(secrets, wish.intended)) throw new Stopped({ problem: "secrets" });
   const seen = await seeInputs(draft.inputs);
   tell({ news: "seen", seen });
   if (seen.count === 0) throw new Stopped({ problem: "noTasks" });

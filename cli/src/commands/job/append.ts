@@ -1,9 +1,10 @@
 /** `conun job map --append`: in a trusted lab, a streamed map takes further tasks on its standard input. */
 
 import { describeError, type Job, type LoadedProgram, type RunSummary } from "@conun/sdk";
+import { requireNoSecretInput } from "@conun/sdk/internal/node";
 import { assuranceOfAll } from "@conun/sdk/internal/status";
 import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
-import { type Conun, SecretScan } from "@conun/sdk/node";
+import type { Conun } from "@conun/sdk/node";
 import * as z from "zod/mini";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -90,9 +91,13 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
     },
   });
   engine.adopt(first);
-  const secrets = new SecretScan();
   const add = (stdin: Uint8Array): void => {
-    if (secrets.warning === undefined && secrets.check("an input", stdin)) context.out.note(String(secrets.warning));
+    try {
+      requireNoSecretInput(stdin, options, () => "The call");
+    } catch (error) {
+      engine.refuse(error);
+      return;
+    }
     engine.add({ stdin, args: [program.name] });
   };
   reader.readLines((line) => {

@@ -99,13 +99,19 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "containers: files in /out that spot checks leave out, separated by commas, such as '*.log,times.txt'",
     "patterns",
   ],
+  excludeFiles: ["leave these out of --files and input folders, such as '.env,*.log' (repeatable)", "patterns"],
+  allowSecret: [
+    "upload these files although they seem to hold secrets; `inputs` stands for the tasks' values (repeatable)",
+    "patterns",
+  ],
 };
 
 const COMPARISON: readonly FieldName[] = ["tolerance", "compare", "compareIgnore"];
+const UPLOAD: readonly FieldName[] = ["excludeFiles", "allowSecret"];
 
 /** Adds the flags of commands that post a program. */
 export function addJobOptions(command: Command): Command {
-  const names = FIELD_NAMES.filter((name) => name !== "seed" && !COMPARISON.includes(name));
+  const names = FIELD_NAMES.filter((name) => name !== "seed" && ![...COMPARISON, ...UPLOAD].includes(name));
   return addFlags(command, names).option(
     "--allow-failures",
     "go on even if all tasks of the local trial (with --yes), or a container job's first tasks, fail",
@@ -121,14 +127,17 @@ export const addConfidenceOption = (command: Command): Command => addFlags(comma
 /** Adds the flags of commands that check results. */
 export const addCompareOptions = (command: Command): Command => addFlags(command, COMPARISON);
 
+/** Adds the flags of commands that pack files. */
+export const addUploadOptions = (command: Command): Command => addFlags(command, UPLOAD);
+
 function addFlags(command: Command, names: readonly FieldName[]): Command {
   for (const name of names) {
     const [description, placeholder] = HELP[name];
     const type: ValueType<unknown> = FIELDS[name];
     const option = new Option(flagOf(name) + (placeholder === undefined ? "" : ` <${placeholder}>`), description);
     if (type.choices !== undefined) option.choices(type.choices);
-    else if (name === "compareIgnore" || name === "mount" || name === "models")
-      option.argParser(listParserOf(FIELDS[name]));
+    else if (type.kind === "list" || name === "compareIgnore" || name === "mount")
+      option.argParser(listParserOf(type as ValueType<string>));
     else if (placeholder !== undefined) option.argParser(parserOf(type));
     option.conflicts([...(CONFLICTS[name] ?? [])]);
     if (name === "image" || name === "env") option.conflicts(["lang", "requirements"]);

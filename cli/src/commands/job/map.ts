@@ -164,7 +164,6 @@ export function folderOf(jobId: string): string {
 export interface RunCommandOptions extends JobOptions, WaitingOptions, SourceOptions, ContainerOptions {
   readonly input?: string;
   readonly arg?: readonly string[];
-  readonly out?: string;
 }
 
 /** `conun job run PROGRAM`: runs a program once and prints what it wrote. */
@@ -172,7 +171,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   const { out, ...options } = await checkedOptions(context, program, given);
   const single = await singleInput(program, options, context.signal);
   for (const note of single.notes) context.out.note(note);
-  const load = await jobProgram(context, program, options);
+  const load = await jobProgram(context, program, { ...options, out });
   await using conun = await connect(context, { signer: "required" });
   const isJson = context.out.format === "json";
   const takeOwn = async (results: readonly OwnResult[]): Promise<void> => {

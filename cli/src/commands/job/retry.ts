@@ -59,9 +59,10 @@ export async function retryCommand(
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
   const options = await inheritedOptions(context, job, mended, asked);
-  const load = mended === undefined ? undefined : await jobProgram(context, mended, options);
   const record = await readRecord(job.id);
   const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
+  const load =
+    mended === undefined ? undefined : await jobProgram(context, mended, { ...options, out, join: record.table?.path });
   const posting = { ...options, like: job.spec };
 
   const post = async (tasks: readonly number[], writer: ResultWriter): Promise<Job | undefined> => {

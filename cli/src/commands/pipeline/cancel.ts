@@ -6,7 +6,7 @@ import { count } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { NOT_STOPPED } from "../job/settle/cancel.ts";
-import { readPipeline } from "./file.ts";
+import { NO_UPLOAD, readPipeline } from "./file.ts";
 import { otherRunning, removeRunning } from "./running-jobs.ts";
 import { requestStop } from "./stop-request.ts";
 
@@ -17,7 +17,7 @@ export async function cancelCommand(
   { now }: { readonly now?: boolean },
 ): Promise<void> {
   const { signal, out } = context;
-  const { inputs, findKey, load } = await readPipeline(context, path);
+  const { inputs, findKey, load } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const steps = await load(conun);

@@ -8,7 +8,7 @@ import { type Columns, table } from "../../output/output.ts";
 import { readRecord } from "../job/record/record.ts";
 import { outcome } from "../job/results/results.ts";
 import { evidenceOf } from "./evidence.ts";
-import { readPipeline } from "./file.ts";
+import { NO_UPLOAD, readPipeline } from "./file.ts";
 
 interface Step {
   readonly step: number;
@@ -27,7 +27,7 @@ interface Step {
 /** `conun pipeline explain FILE`: where each step stands. */
 export async function explainCommand(context: Context, path: string): Promise<void> {
   const { signal, out } = context;
-  const { steps, names, inputs, findKey, load } = await readPipeline(context, path);
+  const { steps, names, inputs, findKey, load } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const found: Step[] = [];

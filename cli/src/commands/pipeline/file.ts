@@ -13,6 +13,7 @@ import { jobProgram } from "../job/containers/program.ts";
 import { checkedOptions } from "../job/containers/settings.ts";
 import { type MapInputs, openInputs } from "../job/inputs/inputs.ts";
 import { placeholderIn } from "../job/placeholders/command.ts";
+import type { UploadFlags } from "../program/upload-options.ts";
 import { type KeyFinder, keyFinder } from "./key.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
 import { fieldSchema, MISPLACED, requestOf, type StepKeys, settingsOf, stepSchema } from "./step-keys.ts";
@@ -25,6 +26,9 @@ const fileSchema = z.strictObject({
   out: z.string().optional(),
   /** Another key makes another run of the same. */
   key: z.string().optional(),
+  /** For the inputs and all steps. A step may add its own. */
+  exclude_files: fieldSchema("excludeFiles").optional(),
+  allow_secret: fieldSchema("allowSecret").optional(),
   folder: z.string().optional(),
   lines: z.string().optional(),
   csv: z.string().optional(),
@@ -46,6 +50,9 @@ function keyName([first, place, ...rest]: readonly PropertyKey[]): string {
 type Step = Omit<PipelineStep, "program"> & { readonly from: readonly number[] };
 export type LoadedStep = Step & { readonly program: LoadedProgram };
 
+/** For commands that only look for a pipeline's jobs: a secret that has appeared since must not keep one from being cancelled. */
+export const NO_UPLOAD: UploadFlags = { allowSecret: "*" };
+
 /** A pipeline as its file describes it. */
 export interface Pipeline {
   readonly budget: bigint | undefined;
@@ -62,14 +69,31 @@ export interface Pipeline {
 /**
  * Reads a pipeline's file, its inputs and its programs. Paths in it begin where it lies.
  *
+ * @param given What the command has in place of the file's keys.
  * @throws CliError CONFIG_INVALID naming the key, and as `openInputs` and `jobProgram`.
  */
-export async function readPipeline(context: Context, path: string): Promise<Pipeline> {
+export async function readPipeline(
+  context: Context,
+  path: string,
+  given: Pick<UploadFlags, "out" | "allowSecret"> = {},
+): Promise<Pipeline> {
   const fail = (message: string, cause?: unknown): Error =>
     cliError("CONFIG_INVALID", message, { cause, hint: "Fix the file; docs/guides/pipelines.md has an example." });
   const parsed = fileSchema.safeParse(readToml(path, { mustExist: true, fail }));
   if (!parsed.success) throw fail(`In ${path}: ${problemsOf(parsed.error, keyName).join("; ")}.`);
-  const { budget, out, key = "", step: steps, rows, header_line, all_rows, encoding, ...places } = parsed.data;
+  const {
+    budget,
+    out,
+    key = "",
+    step: steps,
+    rows,
+    header_line,
+    all_rows,
+    encoding,
+    exclude_files,
+    allow_secret,
+    ...places
+  } = parsed.data;
   const sources = sourcesOf(steps, (message) => fail(`In ${path}: ${message}`));
   const resolved = (place: string): string => (/^https?:/.test(place) ? place : resolve(dirname(path), place));
   const at = (place: string | undefined): string | undefined => (place === undefined ? place : resolved(place));
@@ -81,17 +105,24 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
   }
   const { signal } = context;
   const [first] = steps;
+  const upload = {
+    baseFolder: dirname(path),
+    excludeFiles: exclude_files,
+    allowSecret: given.allowSecret ?? allow_secret,
+    out: given.out ?? at(out),
+  };
   const inputs = await openInputs(
     {
       ...Object.fromEntries(Object.entries(places).map(([kind, place]) => [kind, at(place)])),
       ...{ rows, headerLine: header_line, allRows: all_rows, encoding },
+      ...{ excludeFiles: upload.excludeFiles, baseFolder: upload.baseFolder },
     },
-    { program: withoutCredentials(first?.program ?? ""), out: at(out), signal },
+    { program: withoutCredentials(first?.program ?? ""), out: upload.out, allowSecret: upload.allowSecret, signal },
   );
   try {
     const read: ReadStep[] = [];
     for (const [place, step] of steps.entries())
-      read.push(await readStep(context, step, sources[place] ?? [], resolved));
+      read.push(await readStep(context, step, sources[place] ?? [], resolved, upload));
     return {
       budget,
       out: at(out),
@@ -122,13 +153,18 @@ async function readStep(
   keys: StepKeys,
   from: readonly number[],
   at: (path: string) => string,
+  shared: UploadFlags,
 ): Promise<ReadStep> {
   const { program, command, files, lang, snapshot, requirements } = keys;
   const place = isKnown(program) ? program : at(program);
+  const request = requestOf(keys, at);
+  const joined = (name: "excludeFiles" | "allowSecret"): string | undefined =>
+    [shared[name] ?? [], request[name] ?? []].flat().join(",") || undefined;
   const options = await checkedOptions(context, place, {
-    ...requestOf(keys, at),
+    ...request,
+    ...{ ...shared, excludeFiles: joined("excludeFiles"), allowSecret: joined("allowSecret") },
     command,
-    files: files === undefined ? undefined : at(files),
+    files: files === undefined ? undefined : [files].flat().map(at),
     lang,
     snapshot,
     requirements: requirements && at(requirements),

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { ConunError, con, exitCode, type PipelineStage } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
-import { pipelines } from "@conun/sdk/internal/node";
+import { pipelines, SEARCHED } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -45,7 +45,7 @@ export async function runCommand(
 ): Promise<void> {
   const { out } = context;
   using stop = await watchForStop(path);
-  const pipeline = await readPipeline(context, path);
+  const pipeline = await readPipeline(context, path, { out: given.out });
   const { steps, names, inputs } = pipeline;
   try {
     const named = given.budget ?? pipeline.budget;
@@ -175,6 +175,7 @@ async function runSteps(
   ]);
   try {
     const ended = await conun.runPipeline(() => inputs.read(), loaded, {
+      ...SEARCHED,
       budget,
       key,
       signal,

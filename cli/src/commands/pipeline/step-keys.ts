@@ -43,7 +43,7 @@ export const stepSchema = z
     image: fieldSchema("image").optional(),
     env: fieldSchema("env").optional(),
     command: z.array(z.string(), "must be a list of strings").optional(),
-    files: z.string().optional(),
+    files: z.union([z.string(), z.array(z.string())], "must be a path, or a list of paths").optional(),
     lang: z.enum(LANGUAGES).optional(),
     snapshot: z.boolean().optional(),
     requirements: z.union([z.string(), z.literal(false)], "must be a path, or false").optional(),

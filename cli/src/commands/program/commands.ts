@@ -2,7 +2,7 @@ import type { Actions } from "@conun/cli-kit";
 import { type Command, Option } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
-import { addSourceOptions, PROGRAM } from "./source.ts";
+import { addFilesOptions, addSourceOptions, PROGRAM } from "./source.ts";
 
 const LANGUAGES = ["c", "rust", "go", "zig", "ts", "js", "python", "ruby"] as const;
 
@@ -37,12 +37,10 @@ export function addProgramCommands(program: Command, act: Actions<Context>): voi
     .argument("<program>", PROGRAM)
     .requiredOption("--out <file>", "the file to write")
     .action(act(async () => (await import("./pack.ts")).packCommand));
-  group
-    .command("snapshot")
+  addFilesOptions(group.command("snapshot"))
     .description("run a program's initialization once, and save the resulting state as a new program")
     .argument("<program>", "a .wasm file, or a file or folder in C or C++, that exports both functions; or a script")
     .requiredOption("--out <file>", "the file to write")
-    .option("--files <folder>", "folder or file that initialization and tasks can read under /data")
     .option("--prepare <export>", "initialization function (default: prepare or wizer.initialize)")
     .option("--start <export>", "function that each task runs (default: run, wizer.resume or _start)")
     .action(act(async () => (await import("./snapshot.ts")).snapshotCommand));

@@ -11,7 +11,7 @@ export async function packCommand(
   place: string,
   { out, ...options }: SourceOptions & { readonly out: string },
 ): Promise<void> {
-  const { bytes } = await readProgram(context, place, options);
+  const { bytes } = await readProgram(context, place, { ...options, out });
   const { problems } = validate(bytes);
   const [first] = problems;
   if (first !== undefined) {

@@ -9,8 +9,9 @@ import { pairs } from "../../output/output.ts";
 import { quoted } from "../../output/words.ts";
 import { following } from "./following.ts";
 import { packCommand } from "./pack.ts";
+import { type UploadFlags, uploadOptionsOf } from "./upload-options.ts";
 
-type Options = Pick<BuildSnapshotOptions, "files" | "prepare" | "start"> & { readonly out: string };
+type Options = Pick<BuildSnapshotOptions, "prepare" | "start"> & UploadFlags & { readonly out: string };
 
 /** `conun program snapshot PROGRAM --out FILE`: runs a program's preparation, and writes what it is then. */
 export async function snapshotCommand(context: Context, place: string, { out, ...options }: Options): Promise<void> {
@@ -22,7 +23,11 @@ export async function snapshotCommand(context: Context, place: string, { out, ..
     throw cliError("USAGE", `${place} has no functions to use for initialization.`, { hint });
   }
   using shown = following(context);
-  const { program, steps, printed } = await buildSnapshot(place, { ...options, ...shown }).catch((cause: unknown) => {
+  const { program, steps, printed } = await buildSnapshot(place, {
+    ...options,
+    ...uploadOptionsOf({ ...options, out }),
+    ...shown,
+  }).catch((cause: unknown) => {
     if (!(cause instanceof VmError)) throw cause;
     const hasRun = cause instanceof PreparationFailed;
     if (hasRun && cause.log.length > 0) context.out.note(quoted(cause.log));

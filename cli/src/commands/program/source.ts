@@ -1,4 +1,5 @@
 import { access } from "node:fs/promises";
+import { collect } from "@conun/cli-kit";
 import { ConunError, type NamedProgram } from "@conun/sdk";
 import { isRScript } from "@conun/sdk/internal/node";
 import { type BuildOptions, buildProgram } from "@conun/sdk/node";
@@ -8,8 +9,10 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
 import { mayStay, reuse } from "../../resident.ts";
+import { addUploadOptions } from "../job/flags.ts";
 import { describeClockSeed } from "../job/plan/clock-seed.ts";
 import { following } from "./following.ts";
+import { type UploadFlags, uploadOptionsOf } from "./upload-options.ts";
 
 /** What a program argument may be. */
 export const PROGRAM =
@@ -22,17 +25,25 @@ const NAMED_MODULES = 10;
 
 export const LANGUAGES = ["javascript", "python", "ruby"] as const;
 
-export interface SourceOptions {
-  readonly files?: string | undefined;
+export interface SourceOptions extends UploadFlags {
   readonly snapshot?: boolean | undefined;
   readonly requirements?: string | false | undefined;
   readonly lang?: (typeof LANGUAGES)[number] | undefined;
 }
 
+/** Adds the options that choose the files to pack with a program. */
+export const addFilesOptions = (command: Command): Command =>
+  addUploadOptions(
+    command.option(
+      "--files <folder>",
+      "folder or file that the program can read under /data; of several, each keeps its path (repeatable)",
+      collect,
+    ),
+  );
+
 /** Adds the options of commands that take a program. */
 export function addSourceOptions(command: Command): Command {
-  return command
-    .option("--files <folder>", "folder or file that the program can read under /data")
+  return addFilesOptions(command)
     .option("--no-snapshot", "start the script engine and run imports in every task, instead of using a snapshot")
     .option(
       "--requirements <file>",
@@ -61,7 +72,7 @@ export function modulesNote(place: string, paths: readonly string[]): string {
 export async function readProgram(
   { out, signal }: Pick<Context, "out" | "signal">,
   place: string,
-  { files, lang, snapshot, requirements }: SourceOptions = {},
+  { lang, snapshot, requirements, ...flags }: SourceOptions = {},
   onModules?: BuildOptions["onModules"],
 ): Promise<NamedProgram> {
   if (lang === undefined && isRScript(place)) {
@@ -78,7 +89,7 @@ export async function readProgram(
   using shown = following({ out, signal });
   const options: BuildOptions = {
     ...shown,
-    files,
+    ...uploadOptionsOf(flags),
     language: lang,
     snapshot,
     requirements,

@@ -4,11 +4,17 @@ import { IS_SOURCE, type Sources } from "./objects.ts";
 import { portabilityWarnings } from "./portability.ts";
 
 const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]+)"/gm;
+const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)'/g;
 const ENDINGS = ["c", "cpp", "cc", "cxx"];
 /** Where a project's headers usually lie. */
 const HEADERS = [".", "include", "src"];
 /** Folders of a project that are not part of its program. */
 const ASIDE = /(^|\/)(\.[^/]*|build|tests?|examples?|bench(marks?)?)\//;
+
+interface Project extends Sources {
+  /** The sources, and the headers that they include. */
+  readonly included: readonly string[];
+}
 
 /**
  * What is compiled for a path: a file in C or C++, with the sources that are named as the headers that it includes; or all
@@ -16,7 +22,7 @@ const ASIDE = /(^|\/)(\.[^/]*|build|tests?|examples?|bench(marks?)?)\//;
  *
  * @returns Undefined if it is neither.
  */
-export async function projectAt(path: string): Promise<Sources | undefined> {
+export async function projectAt(path: string): Promise<Project | undefined> {
   const found = await stat(path).catch(() => undefined);
   if (found === undefined || (found.isFile() && !IS_SOURCE.test(path))) return undefined;
   const folder = resolve(found.isFile() ? dirname(path) : path);
@@ -25,7 +31,15 @@ export async function projectAt(path: string): Promise<Sources | undefined> {
   const { sources, texts } = await withCompanions(folder, named);
   const files = found.isFile() ? sources : named;
   const flags = [...HEADERS.map((one) => `-I${one}`), ...ownFlags(folder)];
-  return { folder, files, flags, vectors: flags.includes("-msimd128"), own: { warnings: portabilityWarnings(texts) } };
+  const included = [...texts.keys()];
+  return {
+    folder,
+    files,
+    included,
+    flags,
+    vectors: flags.includes("-msimd128"),
+    own: { warnings: portabilityWarnings(texts) },
+  };
 }
 
 /** The compiler runs in the sources' folder; whoever names one of headers may mean it from where they are, too. */
@@ -35,6 +49,9 @@ function ownFlags(folder: string): string[] {
     flag.startsWith("-I") ? [`-I${relative(folder, flag.slice(2)) || "."}`, flag] : flag,
   );
 }
+
+const withoutComments = (text: string): string =>
+  text.replace(COMMENT_OR_LITERAL, (match) => (match.startsWith("/") ? " " : match));
 
 async function allIn(folder: string): Promise<string[]> {
   const names = (await readdir(folder, { recursive: true })).map((name) => name.replaceAll(sep, "/"));
@@ -56,7 +73,7 @@ async function withCompanions(
     texts.set(name, text);
     if (IS_SOURCE.test(name)) sources.add(name);
     else for (const ending of ENDINGS) wanted.add(name.replace(/\.\w+$/, `.${ending}`));
-    for (const [, header = ""] of text.matchAll(INCLUDE)) {
+    for (const [, header = ""] of withoutComments(text).matchAll(INCLUDE)) {
       for (const base of [posix.dirname(name), ...HEADERS]) {
         wanted.add(posix.join(base, header));
         included.add(posix.join(base, header));

@@ -24,6 +24,8 @@ import {
 } from "../../runtimes/container-program.ts";
 import { totalSize } from "../../sizes.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
+import { requireNoSecretFiles, SEARCHED_INPUT_FILES } from "../upload/secret-files.ts";
+import { describeSkippedResults, Selection, type UploadOptions } from "../upload/selection.ts";
 import { describeFile } from "./describe.ts";
 import { TaskFiles } from "./task-files.ts";
 import { uploadInputs } from "./upload.ts";
@@ -36,7 +38,10 @@ const HASHED_AT_ONCE = 4;
 
 type FileTasks = Iterable<TaskInput | FileTask> | AsyncIterable<TaskInput | FileTask>;
 
-export interface StageOptions extends Following, Pick<MapOptions, "pool" | "private" | "limits" | "onWarning"> {
+export interface StageOptions
+  extends Following,
+    UploadOptions,
+    Pick<MapOptions, "pool" | "private" | "limits" | "onWarning"> {
   /** Set if the user has chosen the program's disk, which then stays. */
   readonly disk?: number | undefined;
 }
@@ -52,7 +57,7 @@ export interface Staged {
 /**
  * Hashes the tasks' files, and fits the program to them. Nothing is uploaded. Tasks of an earlier job keep their files.
  *
- * @throws ConunError `ARGUMENT_INVALID`, `FILES_UNREADABLE`; `POOL_UNFIT` before any file is read.
+ * @throws ConunError `ARGUMENT_INVALID`, `FILES_UNREADABLE`, `SECRET_FOUND`; `POOL_UNFIT` before any file is hashed.
  */
 export async function stageFiles(
   conun: Pick<Conun, "client" | "load">,
@@ -61,7 +66,11 @@ export async function stageFiles(
   options: StageOptions = {},
 ): Promise<Staged> {
   const { client } = conun;
-  const local = new TaskFiles(warnOfFirstLink(options));
+  const local = new TaskFiles({
+    selection: new Selection(options),
+    onOutside: warnOfFirstLink(options),
+    onResults: (folders) => warn(options, `The inputs have ${describeSkippedResults(folders)}.`),
+  });
   const { sizes } = local;
   let listed = 0;
   let inputBytes: number | undefined;
@@ -81,6 +90,7 @@ export async function stageFiles(
   }
   if (inputBytes === undefined) return { program: given, read, sizes };
 
+  await requireNoSecretFiles(local.found(), options, { files: SEARCHED_INPUT_FILES });
   const program = await fitProgram(conun, given, inputBytes, options);
   const hashed = await hashAll(client, sizes, options);
   const paths = new Map([...hashed].map(([path, { cid }]) => [cid, path]));

@@ -4,7 +4,8 @@ import { failure } from "../../errors/failure.ts";
 import { clashIn, type FileList, isFilePath, MAX_FILES } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import type { FileTask } from "../../requester/plan/inputs.ts";
-import { type LocalEntry, listLocal } from "./local-files.ts";
+import type { SearchedFile } from "../upload/secret-files.ts";
+import { type LocalEntry, type LocalListing, listLocal } from "./local-files.ts";
 
 const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVALID", message, { hint });
 
@@ -13,10 +14,16 @@ export class TaskFiles {
   /** The bytes of each file that was found, by its absolute path. */
   readonly sizes: Map<string, number> = new Map();
   readonly #listed = new Map<string, readonly LocalEntry[]>();
-  readonly #onOutside: (link: string, target: string) => void;
+  readonly #listing: LocalListing;
 
-  constructor(onOutside: (link: string, target: string) => void) {
-    this.#onOutside = onOutside;
+  constructor(listing: LocalListing) {
+    this.#listing = listing;
+  }
+
+  /** The files that were found, each with its target if it is reached through a link. */
+  found(): SearchedFile[] {
+    const files = [...this.#listed.values()].flat().filter(({ size }) => size !== undefined);
+    return files.map(({ path, real }) => ({ path, target: real === path ? undefined : real }));
   }
 
   /** @throws ConunError `ARGUMENT_INVALID`, `FILES_UNREADABLE` */
@@ -44,7 +51,12 @@ export class TaskFiles {
     const root = resolve(given);
     const known = this.#listed.get(root);
     if (known !== undefined) return known;
-    const entries = await listLocal(root, this.#onOutside);
+    if (this.#listing.selection.isExcluded(root))
+      throw invalid(
+        `${given} is excluded, but a task names it.`,
+        "Remove that task, or take the file out of --exclude-files.",
+      );
+    const entries = await listLocal(root, this.#listing);
     this.#listed.set(root, entries);
     for (const { path, size } of entries) if (size !== undefined) this.sizes.set(path, size);
     return entries;

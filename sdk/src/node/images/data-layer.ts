@@ -1,43 +1,35 @@
 import { posix } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { SCANNED_BYTES, SecretScan } from "../../scripts/secrets.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import type { LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ListedFile, listFiles } from "../scripts/folder.ts";
+import { type FilesOptions, sentPlaces } from "../upload/places.ts";
 import type { FileLayout } from "./file-places.ts";
 import { describeKeptTimes, findReaderOfTimes } from "./file-times.ts";
-import { fileStream, MAX_IMAGE_BYTES } from "./image.ts";
+import { MAX_IMAGE_BYTES } from "./image.ts";
 import type { Layer } from "./layers.ts";
 import { streamedLayer } from "./streamed-layer.ts";
 
 /**
- * A folder or one file as the layer of `/data`.
+ * The layer of `/data`, if `files` names anything.
  *
- * @param isPublic Whether to warn of likely secrets.
  * @param layoutFor It gets the paths of all files and folders. Without it, they are only in /data.
- * @throws ConunError `FILES_UNREADABLE`.
+ * @throws ConunError as `listFiles`.
  */
-export async function dataLayer(
-  place: string,
-  isPublic: boolean,
-  following: Following,
+export async function dataLayers(
+  options: FilesOptions & Following,
   layoutFor?: (names: ReadonlySet<string>) => FileLayout,
-): Promise<Layer> {
-  const { onNotice, signal } = following;
-  const folders: string[] = [];
-  const files = await listFiles(place, MAX_IMAGE_BYTES, signal, (name) => folders.push(name));
-  if (isPublic && onNotice !== undefined) {
-    const scan = new SecretScan();
-    for (const { path } of files) scan.check(path, await buffer(fileStream(path, 0, SCANNED_BYTES)));
-    if (scan.warning !== undefined) onNotice(scan.warning);
-  }
+): Promise<Layer[]> {
+  const { onNotice } = options;
+  const place = sentPlaces(options)[0]?.path;
+  if (place === undefined) return [];
+  const { files, folders } = await listFiles(options, MAX_IMAGE_BYTES);
   const layout = layoutFor?.(new Set([...folders, ...files.map(({ name }) => name)]));
   const reader = layout?.keepsTimes === false ? await findReaderOfTimes(files) : undefined;
   if (reader !== undefined) onNotice?.(describeKeptTimes(reader));
   const keepsTimes = layout?.keepsTimes || reader !== undefined;
   const entries = entriesOf(files, folders, layout && { ...layout, keepsTimes });
-  return streamedLayer({ place, entries, files, kind: keepsTimes ? "data with times" : "data" }, following);
+  return [await streamedLayer({ place, entries, files, kind: keepsTimes ? "data with times" : "data" }, options)];
 }
 
 function entriesOf(files: readonly ListedFile[], folders: readonly string[], layout?: FileLayout): LayerEntries {

@@ -2,7 +2,7 @@
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
-import { dataLayer } from "./data-layer.ts";
+import { dataLayers } from "./data-layer.ts";
 import type { Environment } from "./environment.ts";
 import { unlessListed } from "./environment-file.ts";
 import { IN_WORKING_FOLDER } from "./file-places.ts";
@@ -20,9 +20,7 @@ const GPU_STARTUP = `${PYTHON_STARTUP}\n\n${GPU_CHECK}\n\nrequire_usable_gpu()\n
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildEnvironmentImage(environment: Environment, options: TargetedOptions): Promise<LocalImage> {
-  const { blobKey, files } = options;
-  const data =
-    files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, () => IN_WORKING_FOLDER)];
+  const data = await dataLayers(options, () => IN_WORKING_FOLDER);
   const models = await modelLayers(options);
   const hasWheels = environment.listed.length > 0;
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];

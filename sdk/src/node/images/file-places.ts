@@ -1,9 +1,8 @@
 // Where a script finds the files of --files besides /data: docs/design/images.md, "Where a script finds its files".
-import { statSync } from "node:fs";
 import { basename, dirname, posix, relative, resolve } from "node:path";
-import { isJunk } from "../../scripts/files.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import { isInside } from "../upload/paths.ts";
+import { localPathOf, type SentPlace, sentNameOf } from "../upload/places.ts";
 import { readsFileTimes } from "./file-times.ts";
 import type { ScriptText } from "./named-paths.ts";
 
@@ -21,26 +20,34 @@ export interface FileLayout {
 
 export const IN_WORKING_FOLDER: FileLayout = { placesOf: (name) => [`${SENT_FOLDER}/${name}`], keepsTimes: false };
 
-/** The path of a script in the folder of `--files`, if it lies there. Tasks then run that copy. */
-export function placeAmongFiles(script: string, files: string | undefined): string | undefined {
-  if (files === undefined || !isInside(resolve(files), dirname(resolve(script)))) return undefined;
-  const place = relative(files, script);
-  return place.split("/").some(isJunk) ? undefined : place;
+/** The path of a script in a folder of `--files`, if it is sent with that. Tasks then run that copy. */
+export function placeAmongFiles(
+  script: string,
+  places: readonly SentPlace[],
+  names: ReadonlySet<string>,
+): string | undefined {
+  const folders = places.filter(({ path }) => isInside(path, dirname(script)));
+  const name = sentNameOf(script, folders);
+  return name !== undefined && names.has(name) ? name : undefined;
 }
 
-/**
- * @param files The folder or file of `--files`.
- * @param names The paths of its files and folders.
- */
-export function layoutFor(script: string, text: ScriptText, files: string, names: ReadonlySet<string>): FileLayout {
-  const folder = statSync(files).isFile() ? dirname(resolve(files)) : resolve(files);
-  const isAlsoInData = !names.has("data") && expectsDataFolder(text, basename(folder) === "data", names);
-  const isAlsoBeside = text.usesOwnFolder && placeAmongFiles(script, files) === undefined;
+/** @param names The paths of the sent files and folders. */
+export function layoutFor(
+  script: string,
+  text: ScriptText,
+  places: readonly SentPlace[],
+  names: ReadonlySet<string>,
+): FileLayout {
+  const isFromData = places.some(
+    ({ path, name }) => basename(resolve(path, posix.relative(`/${name}`, "/"))) === "data",
+  );
+  const isAlsoInData = !names.has("data") && expectsDataFolder(text, isFromData, names);
+  const isAlsoBeside = text.usesOwnFolder && placeAmongFiles(script, places, names) === undefined;
   const home = dirname(resolve(script));
   const named = new Set(text.paths.map(({ path }) => path.split("/")[0]));
 
   function besideScript(name: string): string[] {
-    const path = resolve(folder, name);
+    const path = resolve(localPathOf(name, places) ?? name);
     const atHome = isInside(home, path) ? [relative(home, path)] : [];
     // The script may also take the sent folder for its own.
     const isNamed = named.has(name.split("/")[0]) && !name.endsWith(".py");

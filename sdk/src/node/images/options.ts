@@ -1,10 +1,12 @@
 import type { BuildOptions } from "../scripts/program.ts";
+import type { FilesOptions } from "../upload/places.ts";
 import type { ImagePlatform } from "./image.ts";
 import type { PublishImageOptions } from "./publish.ts";
 
 /** What makes a program a container program, and what its tasks get. Memory, time and output are limits of the job. */
 export interface ContainerOptions
-  extends Pick<BuildOptions, "files" | "requirements" | "onModules" | "onNotice" | "onProgress"> {
+  extends FilesOptions,
+    Pick<BuildOptions, "requirements" | "onModules" | "onNotice" | "onProgress"> {
   /** Builds an image from a Python or R script and its requirements. */
   readonly native?: boolean | undefined;
   /** Runs an OCI layout, a `docker save` archive or a registry's `NAME:TAG`. `true` says that the program's path is that image. */
@@ -70,5 +72,6 @@ export const containerOptionsIn = (options: ContainerOptions): string[] =>
 
 export const withoutContainerOptions = <T extends ContainerOptions>(options: T): T => ({
   ...options,
+  excludeFiles: undefined,
   ...Object.fromEntries(CONTAINER_OPTIONS.map((name) => [name, undefined])),
 });

@@ -2,12 +2,13 @@ import { basename, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
+import { requireNoSecretValue } from "../../requester/plan/input-secrets.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { encodeContainerProgram } from "../../runtimes/container-program.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
 import { warn } from "../requirements/differences.ts";
 import { withLayers } from "./compose.ts";
-import { dataLayer } from "./data-layer.ts";
+import { dataLayers } from "./data-layer.ts";
 import { scriptsOf } from "./expectations/code.ts";
 import { refuseWindowsLineEnds } from "./expectations/line-ends.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
@@ -29,7 +30,7 @@ const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVA
  *
  * @param place The script, or what `image: true` or `env: true` stands for. Undefined if those options name it themselves.
  * @throws ConunError `ARGUMENT_INVALID`, `PROGRAM_UNREADABLE`, `FILES_UNREADABLE`, `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`,
- *   `IMAGE_BUILD_FAILED`, `IMAGE_INVALID`, `CACHE_UNWRITABLE`.
+ *   `IMAGE_BUILD_FAILED`, `IMAGE_INVALID`, `CACHE_UNWRITABLE`, `SECRET_FOUND`.
  *
  * @example
  * const program = await buildContainerProgram("classify.py", { files: "weights", threads: 4 });
@@ -51,6 +52,7 @@ export async function buildForTarget(
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
   refuseWindowsLineEnds(scriptsOf(options), command);
+  requireNoSecretValue(command.join(" "), options, () => "The command");
   const modules: string[] = [];
   const onModules: TargetedOptions["onModules"] = (paths) => {
     modules.push(...paths);
@@ -135,14 +137,14 @@ function pathOf(place: string | undefined, options: ContainerBuildOptions): stri
 }
 
 async function savedImage(path: string, options: TargetedOptions): Promise<LocalImage> {
-  const { blobKey, command = [], files } = options;
+  const { command = [] } = options;
+  const data = await dataLayers(options);
   const image = await readTargetImage(path, options);
   const { config } = await configOf(image.config);
   if ([command, config?.Entrypoint ?? [], config?.Cmd ?? []].flat().length === 0) {
     throw invalid(`The image ${path} has no command.`, "Give one: after -- on the command line, or as `command`.");
   }
   const { layers, variables } = await modelLayers(options);
-  const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
   if (layers.length + data.length === 0) return image;
   const settings = variables.length === 0 ? {} : { Env: [...(config?.Env ?? []), ...variables] };
   return withLayers(image, [...layers, ...data], settings);

@@ -17,7 +17,7 @@ import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
-import { placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
+import { SCRIPT_FOLDER } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
@@ -32,14 +32,17 @@ import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts"
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildPythonImage(path: string, options: TargetedOptions): Promise<LocalImage> {
-  const { blobKey, files } = options;
   const bytes = await readScript(path);
   const environment = await environmentOf(path, decodeText(bytes), options);
   const reuse = await reuseOf(path, decodeText(bytes));
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
-  if (blobKey === undefined) await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
-  const data = await scriptFileLayers(path, new Map([[basename(path), bytes], ...modules]), options);
+  await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
+  const { layers: data, place: amongFiles } = await scriptFileLayers(
+    path,
+    new Map([[basename(path), bytes], ...modules]),
+    options,
+  );
   const models = await modelLayers(options, await findDeclaration(path, decodeText(bytes)));
 
   const base = await baseOf(environment, options);
@@ -56,7 +59,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
   entries.set(SITE_CUSTOMIZE, textEntry(SCRIPT_STARTUP));
   // Python reads only UTF-8, which the original may not be.
-  const place = encodingOf(sent) === "utf-8" ? placeAmongFiles(path, files) : undefined;
+  const place = encodingOf(sent) === "utf-8" ? amongFiles : undefined;
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
   const sentFiles = [...data.map(() => HAS_SENT_FILES), ...(place ? [`${SCRIPT_VARIABLE}=/out/${place}`] : [])];

@@ -5,6 +5,7 @@ import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, posix, resolve } from "node:path";
 import { decodeText } from "../../scripts/text.ts";
 import { warn } from "../requirements/differences.ts";
+import { localPathOf, type SentPlace, sentPlaces } from "../upload/places.ts";
 import type { ContainerOptions } from "./options.ts";
 import { needsOf, PROJECT_ROOT, pathPartsOf, type RNeeds } from "./r-source.ts";
 import { readScript } from "./script.ts";
@@ -38,6 +39,7 @@ const START_UP_FILES = [".Rprofile", ".Renviron"];
  */
 export async function sourcesOf(script: string, options: ContainerOptions): Promise<Map<string, Source>> {
   const folder = dirname(resolve(script));
+  const files = sentPlaces(options);
   const sent = new Map([[basename(script), sourceOf(resolve(script), await readScript(script))]]);
   // The files of --files are not sent twice, but they can source others.
   const followed = new Map(sent);
@@ -51,7 +53,7 @@ export async function sourcesOf(script: string, options: ContainerOptions): Prom
     return true;
   };
   const followGiven = async (name: string): Promise<boolean> => {
-    const place = givenPlace(name, options.files);
+    const place = givenPlace(name, files);
     return place !== undefined && follow(place, false);
   };
 
@@ -79,20 +81,20 @@ export async function sourcesOf(script: string, options: ContainerOptions): Prom
 
   for (const [name, named] of computing) {
     const names = [...new Set([...named, ...rFilesIn({ name: ".", path: folder }, true)].map((place) => place.name))];
-    const lacking = names.filter((one) => !followed.has(one) && givenPlace(one, options.files) === undefined);
+    const lacking = names.filter((one) => !followed.has(one) && givenPlace(one, files) === undefined);
     const got = [...followed.keys()].slice(1);
-    if (lacking.length > 0 || options.files === undefined) warn(options, describeComputed(name, got, lacking));
+    if (lacking.length > 0 || files.length === 0) warn(options, describeComputed(name, got, lacking));
   }
-  for (const [name, source] of [...sent].slice(1)) warn(options, describeReplaced(name, source, options.files));
+  for (const [name, source] of [...sent].slice(1)) warn(options, describeReplaced(name, source, files));
   for (const name of START_UP_FILES.filter((one) => !sent.has(one))) {
-    const path = [dirname(script), options.files ?? ".", "."].map((start) => join(start, name)).find(existsSync);
+    const path = [join(dirname(script), name), localPathOf(name, files) ?? name].find(existsSync);
     warn(options, path && `tasks do not read ${path}. Move what they need of it into the script`);
   }
   return sent;
 }
 
 /** At home, the folder from which R is started decides which of two files with one name is sourced. */
-function describeReplaced(name: string, { path }: Source, files: string | undefined): string | undefined {
+function describeReplaced(name: string, { path }: Source, files: readonly SentPlace[]): string | undefined {
   const given = givenPlace(name, files);
   if (given?.name !== name || readFileSync(given.path).equals(readFileSync(path))) return undefined;
   return `tasks source ${path} as ${name}, and not ${resolve(given.path)} of --files. Rename one of them`;
@@ -125,14 +127,10 @@ function projectRoot(folder: string): string | undefined {
 }
 
 /** The file of --files that tasks find at a path. */
-function givenPlace(name: string, files: string | undefined): Place | undefined {
-  if (files === undefined) return undefined;
+function givenPlace(name: string, files: readonly SentPlace[]): Place | undefined {
   const places = [name, name.replace(/^\/?data\//, "")]
     .filter((one) => !isOutside(one))
-    .map((one) => ({
-      name: one,
-      path: kindOf(files) === "file" && one === basename(files) ? files : join(files, one),
-    }));
+    .map((one) => ({ name: one, path: localPathOf(one, files) ?? "" }));
   return places.find(({ path }) => kindOf(path) === "file");
 }
 

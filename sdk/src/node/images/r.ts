@@ -11,7 +11,7 @@ import { withLayers } from "./compose.ts";
 import { type Environment, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile, unlessListed } from "./environment-file.ts";
 import { buildEnvironmentImage } from "./environment-image.ts";
-import { placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
+import { SCRIPT_FOLDER } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import type { RNeeds } from "./r-source.ts";
@@ -40,7 +40,7 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const names = [...sources.keys()];
   if (names.length > 1) options.onModules?.(names.slice(1));
   const localNames = [...sources.values()].map((source) => relative(dirname(path), source.path));
-  if (options.blobKey === undefined) await reviewSources(dirname(path), localNames, options);
+  await reviewSources(dirname(path), localNames, options);
   const declared = await environmentOf(path, options);
   // The file may be meant for the folder's other tools.
   const used = declared.conda.some((spec) => R_PACKAGE.test(spec))
@@ -48,11 +48,10 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
     : packagesOf(path, [...sources.values()], options);
   const conda = [...declared.conda, ...used, ...unlessListed(declared, "r-base")];
   const texts = new Map([...sources].map(([name, { bytes }]) => [name, bytes]));
-  const data = await scriptFileLayers(path, texts, options);
+  const { layers: data, place } = await scriptFileLayers(path, texts, options);
   const image = await buildEnvironmentImage({ ...declared, conda }, { ...options, files: undefined });
 
   const entries: LayerEntries = new Map([[PROFILE_PATH.slice(1), textEntry(R_STARTUP)]]);
-  const place = placeAmongFiles(path, options.files);
   for (const [name, bytes] of texts) {
     const sent = name === basename(path) ? (place ?? name) : name;
     for (const copy of [`${SCRIPT_FOLDER}/${name}`, `${SENT_FOLDER}/${sent}`, `${LINKED_SOURCES}/${name}`]) {

@@ -2,7 +2,8 @@
 import { posix } from "node:path";
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { warn } from "../requirements/differences.ts";
-import { dataLayer } from "./data-layer.ts";
+import { sentPlaces } from "../upload/places.ts";
+import { dataLayers } from "./data-layer.ts";
 import { type FileLayout, layoutFor, placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
 import { describeChangeTimes, describeKeptTimes, readsFileTimes } from "./file-times.ts";
 import type { Layer } from "./layers.ts";
@@ -20,7 +21,7 @@ const FOUND_TWICE =
   "so a search of its whole working folder finds each sent file twice. Give --files the folder that contains data";
 
 /**
- * The layer of `--files`, if there are any.
+ * The layer of `--files`, if there are any, and the script's path among them.
  *
  * @param sources The script and its modules, by their paths from its folder.
  * @throws ConunError `FILES_UNREADABLE`.
@@ -29,15 +30,16 @@ export async function scriptFileLayers(
   script: string,
   sources: ReadonlyMap<string, Uint8Array>,
   options: TargetedOptions,
-): Promise<Layer[]> {
-  const { blobKey, files } = options;
+): Promise<{ readonly layers: Layer[]; readonly place: string | undefined }> {
   const text = readScriptText(sources);
   const sent = new Set(sources.keys());
+  let place: string | undefined;
   const layoutOf = (names: ReadonlySet<string>): FileLayout => {
-    const layout = layoutFor(script, text, files as string, names);
+    const layout = layoutFor(script, text, sentPlaces(options), names);
     const { placesOf } = layout;
-    for (const place of [...names].flatMap(placesOf)) {
-      sent.add(posix.relative(place.startsWith(SENT_FOLDER) ? SENT_FOLDER : SCRIPT_FOLDER, place));
+    place = placeAmongFiles(script, sentPlaces(options), names);
+    for (const path of [...names].flatMap(placesOf)) {
+      sent.add(posix.relative(path.startsWith(SENT_FOLDER) ? SENT_FOLDER : SCRIPT_FOLDER, path));
     }
     if (
       text.walks &&
@@ -48,12 +50,12 @@ export async function scriptFileLayers(
     }
     return layout;
   };
-  const layers = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, layoutOf)];
+  const layers = await dataLayers(options, layoutOf);
   for (const folder of [...sent].flatMap(withFolders)) sent.add(folder);
   if (readsFileTimes(text.code)) options.onNotice?.(describeKeptTimes(script));
   warn(options, describeChangeTimes(script, text.code));
-  warn(options, describeUnsent(script, text, sent, posix.dirname(placeAmongFiles(script, files) ?? ".")));
-  return layers;
+  warn(options, describeUnsent(script, text, sent, posix.dirname(place ?? ".")));
+  return { layers, place };
 }
 
 const withFolders = (path: string): string[] => (path === "." ? [] : [path, ...withFolders(posix.dirname(path))]);

@@ -1,6 +1,7 @@
 import { builtinModules } from "node:module";
 import { basename, dirname, extname, resolve } from "node:path";
 import type { build as Build, BuildOptions, Metafile, OutputFile, Plugin } from "esbuild";
+import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Bundle } from "../../scripts/program.ts";
 import type { Following } from "../packages/progress.ts";
@@ -11,6 +12,7 @@ const IMPORTED = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
 const TYPESCRIPT = /^\.[cm]?ts$/;
 /** The module beside a script that has its packages. */
 const PACKAGES = "node_modules.js";
+const INSTALLED = /(^|\/)node_modules\//;
 const BUILTINS = new Set(builtinModules);
 
 /**
@@ -18,9 +20,15 @@ const BUILTINS = new Set(builtinModules);
  * is left as it is.
  *
  * @param path Where its imports are looked for.
+ * @param review Gets the script's folder, and the paths from there of the script and of what it imports, without packages.
  * @throws ConunError `SCRIPT_INVALID`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
-export async function bundled(path: string, text: string, following: Following = {}): Promise<Bundle> {
+export async function bundled(
+  path: string,
+  text: string,
+  following: Following = {},
+  review?: (folder: string, names: readonly string[]) => Promise<void>,
+): Promise<Bundle> {
   const imports = [...text.matchAll(IMPORTED)].map(([, name = ""]) => name);
   const isAlone = imports.every((name) => name.startsWith("node:") || BUILTINS.has(name));
   if (isAlone) return { text };
@@ -42,6 +50,8 @@ export async function bundled(path: string, text: string, following: Following =
     const loader = TYPESCRIPT.test(extname(path)) ? "ts" : "js";
     const stdin = { contents: text, sourcefile: basename(path), resolveDir: folder, loader } as const;
     const whole = await build({ ...common, stdin, metafile: true });
+    const imported = Object.keys(whole.metafile.inputs).filter((name) => !INSTALLED.test(name));
+    await review?.(folder, [...new Set([basename(path), ...imported])]);
     const packages = packagesAtTop(whole.metafile, basename(path));
     const apart = packages.length === 0 ? [] : await splitOff(build, { ...common, stdin }, packages);
     const files = new Map(
@@ -54,6 +64,7 @@ export async function bundled(path: string, text: string, following: Following =
       packages: shared && new Map([[PACKAGES, shared.contents]]),
     };
   } catch (cause) {
+    if (cause instanceof ConunError) throw cause;
     const message = messageOf(cause);
     const [, missing] = /Could not resolve "((?:@[\w.-]+\/)?[\w-][\w.-]*)[/"]/.exec(message) ?? [];
     const advice = missing === undefined ? {} : { hint: `Install it beside the script: npm install ${missing}` };
@@ -66,7 +77,7 @@ function packagesAtTop(metafile: Metafile | undefined, script: string): string[]
   const imports = (metafile?.inputs[script]?.imports ?? []).filter(
     ({ kind, external }) => kind === "import-statement" && !external,
   );
-  const own = imports.findIndex(({ path }) => !/(^|\/)node_modules\//.test(path));
+  const own = imports.findIndex(({ path }) => !INSTALLED.test(path));
   return imports.slice(0, own < 0 ? undefined : own).map(({ original, path }) => original ?? path);
 }
 

@@ -8,6 +8,7 @@ import { decodeText } from "../../scripts/text.ts";
 /** Paths below the script's folder that a file may import, with `/` between names. @param path That of the file itself. */
 type Imports = (text: string, path: string) => readonly string[];
 
+const RUBY_BLOCK_COMMENT = /^=begin\b[\s\S]*?^=end\b.*|^__END__\r?$[\s\S]*/gm;
 const REQUIRE_RELATIVE = /^[^#\n]*\brequire_relative[ \t(]+["']([^"'\n]+)["']/gm;
 
 /** The paths that these statements of the file at `path` may load. */
@@ -29,7 +30,9 @@ export function pythonPaths(imports: readonly PythonImport[], path: string): str
 const pythonFiles: Imports = (text, path) => pythonPaths(pythonImports(text), path);
 
 const rubyImports: Imports = (text, path) =>
-  [...text.matchAll(REQUIRE_RELATIVE)].map(([, name = ""]) => posix.join(path, "..", name.replace(/(\.rb)?$/, ".rb")));
+  [...text.replace(RUBY_BLOCK_COMMENT, "").matchAll(REQUIRE_RELATIVE)].map(([, name = ""]) =>
+    posix.join(path, "..", name.replace(/(\.rb)?$/, ".rb")),
+  );
 
 const IMPORTS: Partial<Record<ScriptLanguage, Imports>> = { python: pythonFiles, ruby: rubyImports };
 

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import { pinBy } from "../../pinning.ts";
+import { requireNoSecretValue } from "../../requester/plan/input-secrets.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { PYTHON_312 } from "../../scripts/engines.ts";
 import { withData } from "../../scripts/files.ts";
@@ -13,16 +14,15 @@ import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { isQuickToPin, pinCached } from "../pin-cached.ts";
 import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
-import { reviewBundle, reviewSources } from "../upload/sources.ts";
+import type { FilesOptions } from "../upload/places.ts";
+import { reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf, openEngine } from "./engines.ts";
 import { readFiles } from "./folder.ts";
 import { bundled } from "./javascript.ts";
 import { modulesBeside } from "./modules.ts";
 import { nodePreparer } from "./preparer.ts";
 
-export interface BuildOptions extends EngineOptions, Following, Pick<ScriptOptions, "reuse"> {
-  /** A folder whose files the program finds below `/data`, or one file. */
-  readonly files?: string | undefined;
+export interface BuildOptions extends EngineOptions, FilesOptions, Following, Pick<ScriptOptions, "reuse"> {
   /** Language of a script whose name does not tell; with it the place may be the script's text itself. */
   readonly language?: ScriptLanguage | undefined;
   /**
@@ -50,7 +50,7 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
  *
  * @param place A path or a name, or a script's text if its language is given.
  * @throws ConunError `PROGRAM_UNREADABLE`, `ENGINE_MISSING`, `PACKAGE_MISSING`, `FILES_UNREADABLE`, `SCRIPT_INVALID`,
- *   `COMPILE_FAILED`, `CACHE_UNWRITABLE`, `PROGRAM_REFUSED`, `REQUIREMENTS_UNMET`.
+ *   `COMPILE_FAILED`, `CACHE_UNWRITABLE`, `PROGRAM_REFUSED`, `REQUIREMENTS_UNMET`, `SECRET_FOUND`.
  *
  * @example
  * const program = await buildProgram("fit.py", { files: "reference" });
@@ -71,7 +71,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
       hint: "Name an existing file: .wasm, .js, .ts, .py, .rb, .c or .cpp; or one that `conun program list` shows.",
     });
   });
-  const files = await filesOf(options);
+  const files = await readFiles(options);
   const source =
     found === undefined
       ? { name: NAMES[language ?? "javascript"], bytes: new TextEncoder().encode(place) }
@@ -80,6 +80,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   const modules = found && written && (await modulesBeside({ path, bytes: found, language: written }, files));
   if (modules !== undefined && modules.size > 0) options.onModules?.([...modules.keys()]);
   if (found && written) await reviewSources(dirname(path), [source.name, ...(modules?.keys() ?? [])], options);
+  if (found === undefined) requireNoSecretValue(place, options, () => "The script");
   const required =
     written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
   const sent = written === "python" ? { ...source, bytes: withoutHeaderSecrets(source.bytes) } : source;
@@ -90,8 +91,10 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
     science: async () => (await import("./science.ts")).scienceFiles(options),
     python312: () => openEngine(PYTHON_312, options),
     preparer: nodePreparer(options),
-    bundle: async (name, text) =>
-      reviewBundle(name, text, await bundled(found === undefined ? name : path, text, options), options),
+    bundle: (name, text) =>
+      bundled(found === undefined ? name : path, text, options, (folder, names) =>
+        reviewSources(folder, names, options),
+      ),
   });
 }
 
@@ -118,22 +121,19 @@ async function requiredBy(
   );
 }
 
-const filesOf = async (options: BuildOptions): Promise<Map<string, Uint8Array>> =>
-  options.files === undefined ? new Map() : readFiles(options.files, options);
-
 /** A program by its recipe, or of sources in C and C++; undefined if the path is none of these. */
 async function fromSources(path: string, options: BuildOptions): Promise<NamedProgram | undefined> {
   const isFile = (await stat(path).catch(() => undefined))?.isFile() === true;
   const recipe = isFile ? undefined : await (await import("../recipes/recipe.ts")).recipeAt(path);
   if (recipe !== undefined) {
     const { programOfRecipe } = await import("../recipes/build.ts");
-    return { name: recipe.name, bytes: await programOfRecipe(recipe, await filesOf(options), options) };
+    return { name: recipe.name, bytes: await programOfRecipe(recipe, await readFiles(options), options) };
   }
   const sources = await (await import("../compile/project.ts")).projectAt(path);
   if (sources === undefined) return undefined;
-  const [name, files] = [basename(resolve(path)), withData(await filesOf(options))];
+  const [name, files] = [basename(resolve(path)), withData(await readFiles(options))];
   if (isFile && sources.files.length > 1) options.onModules?.(sources.files.slice(1));
-  await reviewSources(sources.folder, sources.files, options);
+  await reviewSources(sources.folder, sources.included, options);
   const built = await (await import("../compile/compile.ts")).compile(sources, { ...options, name });
   return { name, bytes: packProgram(built, { files, deepStack: true, asAtHome: true }) };
 }

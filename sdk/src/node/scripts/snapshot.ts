@@ -4,13 +4,12 @@ import { type Snapshot, type SnapshotOptions, snapshotProgram } from "@conun/vm/
 import { failure } from "../../errors/failure.ts";
 import { withData } from "../../scripts/files.ts";
 import type { Following } from "../packages/progress.ts";
+import type { FilesOptions } from "../upload/places.ts";
+import { reviewSources } from "../upload/sources.ts";
 import { readFiles } from "./folder.ts";
 import { nodePreparer } from "./preparer.ts";
 
-export interface BuildSnapshotOptions extends Following, Pick<SnapshotOptions, "prepare" | "start"> {
-  /** A folder or a file that preparation and tasks find below `/data`. */
-  readonly files?: string | undefined;
-}
+export interface BuildSnapshotOptions extends FilesOptions, Following, Pick<SnapshotOptions, "prepare" | "start"> {}
 
 /**
  * Runs the preparation of a WebAssembly file, or of sources in C or C++, and gives the program as it is then.
@@ -23,8 +22,9 @@ export interface BuildSnapshotOptions extends Following, Pick<SnapshotOptions, "
  */
 export async function buildSnapshot(path: string, options: BuildSnapshotOptions = {}): Promise<Snapshot> {
   const { prepare, start } = options;
-  const files = withData(options.files === undefined ? new Map() : await readFiles(options.files, options));
+  const files = withData(await readFiles(options));
   const sources = await (await import("../compile/project.ts")).projectAt(path);
+  if (sources !== undefined) await reviewSources(sources.folder, sources.included, options);
   const bytes = sources
     ? await (await import("../compile/compile.ts")).compile(sources, {
         ...options,

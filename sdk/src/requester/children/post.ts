@@ -1,6 +1,7 @@
 /** Posts child jobs: reposts, checks and backups. */
 
 import type { MapOptions } from "../options.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -33,7 +34,7 @@ async function prepareChild(
   options: MapOptions & { readonly key: string },
 ): Promise<Payment> {
   const { prepaid, maxFeePerGas } = options;
-  const prepared = await conun.prepare(program, inputs, options);
+  const prepared = await conun.prepare(program, inputs, { ...options, ...SEARCHED });
   return () => conun.submit(prepared, { prepaid, maxFeePerGas });
 }
 

@@ -1,5 +1,6 @@
 import type { JobState } from "../../protocol/state.ts";
 import { CONTAINER_STEPS_PER_SECOND } from "../../runtimes/container-program.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ChildPoster } from "./connection.ts";
 import { programOf } from "./post.ts";
@@ -22,5 +23,5 @@ export async function postRetry(
     trial: true,
     trialMayFail: true,
   });
-  return conun.submit(await conun.prepare(program, sameInputs(job, tasks), options), {});
+  return conun.submit(await conun.prepare(program, sameInputs(job, tasks), { ...options, ...SEARCHED }), {});
 }

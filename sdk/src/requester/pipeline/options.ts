@@ -1,4 +1,5 @@
 import type { JobId } from "../../protocol/primitives.ts";
+import type { SecretOptions } from "../../scripts/secrets.ts";
 import type { Cancelled, Job } from "../job.ts";
 import type { JobOptions, MapOptions, Repost } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
@@ -19,6 +20,7 @@ export interface PipelineProgress {
 
 export interface PipelineOptions
   extends AgainOptions,
+    SecretOptions,
     Pick<RunPolicy, "check" | "challenge">,
     Pick<RunOptions, "store"> {
   /** Wei of CON that all steps may cost together. */

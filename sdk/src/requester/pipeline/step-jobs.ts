@@ -13,6 +13,7 @@ import type { EstimateOptions, MapOptions } from "../options.ts";
 import { fundsOf } from "../plan/chain-view.ts";
 import { FUNDS_PARTS } from "../plan/cost.ts";
 import type { Estimate } from "../plan/estimate.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import { intendedPool } from "../plan/pool-identity.ts";
 import { HELD_SEGMENTS } from "../plan/segments.ts";
@@ -140,7 +141,7 @@ export class StepJobs {
     options.onPlanned?.(this.#place, estimate);
     const { measured, tiedUp } = estimate;
     const budget = await (measured?.segments ? this.#takeShare(tiedUp) : this.funds.take(wishedBudget(estimate)));
-    const job = await this.#unattended(() => conun.map(program, read(), { ...posting, measured, budget }));
+    const job = await this.#unattended(() => conun.map(program, read(), { ...posting, ...SEARCHED, measured, budget }));
     this.#posted.push(job);
     return job;
   }

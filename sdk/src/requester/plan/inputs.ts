@@ -38,6 +38,10 @@ export const namesLocalFiles = (
 
 export const argsOf = (input: TaskInput): readonly string[] => (isStdin(input) ? [] : (input.args ?? []));
 
+export const stdinOf = (input: TaskInput): Stdin | undefined => (isStdin(input) ? input : input.stdin);
+
+export const withStdin = (input: TaskInput, stdin: Stdin): TaskInput => (isStdin(input) ? stdin : { ...input, stdin });
+
 /** The inputs of a job's tasks; large jobs come as a generator and are never held in memory as a whole. */
 export type TaskInputs = Iterable<TaskInput> | AsyncIterable<TaskInput>;
 

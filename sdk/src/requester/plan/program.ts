@@ -1,5 +1,6 @@
 import { type PinnedProgram, ProgramRefused } from "@conun/vm";
 import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
+import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { pinAnew } from "../../pinning.ts";
@@ -94,6 +95,7 @@ async function read(place: string, loader: ProgramLoader | undefined, signal?: A
     if (loader !== undefined) return await loader(place, signal);
   } catch (cause) {
     signal?.throwIfAborted();
+    if (cause instanceof ConunError && cause.code === "SECRET_FOUND") throw cause;
     throw failure("PROGRAM_UNREADABLE", `The program at ${withoutCredentials(place)} cannot be read.`, { cause });
   }
   throw failure("PROGRAM_UNREADABLE", `"${withoutCredentials(place)}" is a path, and files are not read here.`, {

@@ -5,6 +5,7 @@ import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { EstimateOptions } from "../options.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import { warn } from "../request/accept.ts";
 import { firstTaskWatches } from "../submit/first-tasks.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
@@ -107,7 +108,7 @@ export class Posting<Job extends Posted> {
     const options = { ...this.#work.options, ...agreed };
     const mayBeEarly = options.budget !== undefined && options.key === undefined;
     const { trial = true, checkpoints = {}, postEarly = mayBeEarly && "whole" } = options;
-    return this.#conun.prepare(program, inputs(), { ...options, trial, checkpoints, postEarly });
+    return this.#conun.prepare(program, inputs(), { ...options, ...SEARCHED, trial, checkpoints, postEarly });
   }
 
   /** Returns the job of the request's key, or else posts a new one. Throws as `Conun.map`. */

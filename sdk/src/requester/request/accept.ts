@@ -15,6 +15,7 @@ type DataOption = Exclude<keyof EstimateOptions, `on${string}` | "compare" | "ex
 
 /** The options that are not callbacks, each with the keys of its own options. */
 const KNOWN: Record<DataOption, true | readonly string[]> = {
+  allowSecret: true,
   auditRate: true,
   batchSize: true,
   bond: true,

@@ -10,6 +10,7 @@ import {
   OPT_OUT,
   oneOf,
   PATH,
+  PATH_PATTERNS,
   POOL,
   PROJECT,
   PYTHON_VERSION,
@@ -77,6 +78,8 @@ export const FIELDS = {
   tolerance: TOLERANCE,
   compare: PATH,
   compareIgnore: FILE_PATTERNS,
+  excludeFiles: PATH_PATTERNS,
+  allowSecret: PATH_PATTERNS,
 } as const satisfies Record<string, ValueType<unknown>>;
 
 export type FieldName = keyof typeof FIELDS;

@@ -114,6 +114,12 @@ export const FILE_PATTERNS: ValueType<string> = {
   parse: (text) => (arePatterns(text) ? text : undefined),
 };
 
+export const PATH_PATTERNS: ValueType<string> = {
+  kind: "list",
+  expected: "paths or names such as `.env,*.log,data/raw`, with a single `*` as the only wildcard",
+  parse: (text) => (text.split(",").every((one) => one.trim() !== "" && arePatterns(one)) ? text : undefined),
+};
+
 export const MOUNTS: ValueType<string> = {
   kind: "text",
   expected: "names such as genomes,models",

@@ -95,6 +95,11 @@ export class StreamEngine {
     return task.index;
   }
 
+  /** Fails the next task without sending it. It still takes its number, because the caller counts tasks too. */
+  refuse(error: unknown): void {
+    this.#parts.onFailed(this.#count++, error);
+  }
+
   withdraw(index: number): void {
     const task = this.#delivery.wanted.get(index);
     if (task === undefined) return;

@@ -3,6 +3,7 @@ import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { Conun } from "../conun.ts";
 import type { MapOptions } from "../options.ts";
+import { requireNoSecretInput } from "../plan/input-secrets.ts";
 import { namesLocalFiles, type TaskInput, toTask } from "../plan/inputs.ts";
 import type { Program } from "../plan/program.ts";
 import { warn } from "../request/accept.ts";
@@ -61,6 +62,7 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     if (typeof task !== "object") {
       throw failure("ARGUMENT_INVALID", "A stream takes text or bytes, not files.", { hint: "Use `map` for files." });
     }
+    requireNoSecretInput(input, options, () => "The input");
     // This copy also refuses a malformed task here, where it fails alone.
     const copy = parseInputRegion(inputRegion(task));
     const index = engine.add(task.seed === undefined ? { stdin: copy.stdin, args: copy.args } : copy);

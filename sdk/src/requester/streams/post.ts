@@ -1,9 +1,11 @@
 /** Posts the jobs of a stream out of its budget. */
+
 import { sleep } from "../../abort.ts";
 import { isContractError } from "../../errors/contracts.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import { Posting } from "../posting/posting.ts";
 import type { StreamBudget } from "./budget.ts";
 import type { PostedTasks } from "./jobs.ts";
@@ -33,7 +35,7 @@ export async function postSeal(
   for (let retries = 0; ; retries++) {
     try {
       const inputs = tasks.map(({ input }) => input);
-      const job = await conun.submit(await conun.prepare(program, inputs, { ...planned, exclude }));
+      const job = await conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED, exclude }));
       return { job, tasks, hold, isSeal: true };
     } catch (error) {
       if (mayBePosted(error) || retries === SEAL_RETRIES.times) throw error;

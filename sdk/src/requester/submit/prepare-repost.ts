@@ -6,6 +6,7 @@ import { programOf } from "../children/post.ts";
 import { thatEnd } from "../children/repost/measure.ts";
 import { sameName, sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
+import { SEARCHED } from "../plan/input-secrets.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import { stepCeiling } from "../plan/plan.ts";
 import type { LoadedProgram } from "../plan/program.ts";
@@ -44,6 +45,12 @@ export async function prepareRepost(
   if (ending === undefined) return { kind: "endless" };
   const { tasks, inputs, estimate } = ending;
   const name = given.name ?? (await sameName(job, signal));
-  const prepared = await conun.prepare(program, inputs, { ...options, name, measured: estimate.measured, key });
+  const prepared = await conun.prepare(program, inputs, {
+    ...options,
+    ...SEARCHED,
+    name,
+    measured: estimate.measured,
+    key,
+  });
   return { kind: "prepared", tasks, job: prepared };
 }

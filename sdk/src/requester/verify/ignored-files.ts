@@ -7,7 +7,7 @@ export const arePatterns = (text: unknown): boolean =>
   typeof text === "string" && text.length <= 500 && !/\*\*|[?[\]{}\p{C}]/u.test(text);
 
 /** Whether `*` can stand for parts of a name so that the pattern gives it. Names come from workers, so it never backtracks. */
-function matchesName(pattern: string, name: string): boolean {
+export function matchesName(pattern: string, name: string): boolean {
   const [first = "", ...others] = pattern.split("*");
   const last = others.pop();
   if (last === undefined) return name === pattern;

@@ -8,6 +8,7 @@ import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
 import { following } from "../../program/following.ts";
 import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
+import { uploadOptionsOf } from "../../program/upload-options.ts";
 import type { JobOptions } from "../options.ts";
 import { mountsOf } from "../placeholders/command.ts";
 import { OldIndexes } from "../placeholders/indexes.ts";
@@ -66,14 +67,15 @@ async function buildContainer(
   options: Options,
   onModules: BuildOptions["onModules"],
 ): ReturnType<Conun["buildContainer"]> {
-  const { native, image, env, command, base, python, files, requirements } = options;
+  const { native, image, env, command, base, python, requirements } = options;
   using shown = following(context);
   const indexes = new OldIndexes();
-  indexes.add(files === undefined ? [] : [files]);
+  indexes.add([options.files ?? []].flat());
   for (const warning of indexes.warnings()) shown.onNotice?.(`warning: ${warning}`);
   const built = await doing(context.out, image === undefined ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
-      ...{ ...shown, native, image, env, command, base, python, files, requirements, ...resourcesOf(options) },
+      ...{ ...shown, native, image, env, command, base, python, requirements, ...resourcesOf(options) },
+      ...uploadOptionsOf(options),
       models: options.models?.split(","),
       earlierModels: options.earlierModels,
       private: options.private,

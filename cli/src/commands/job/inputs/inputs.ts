@@ -1,13 +1,15 @@
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
+import { requireNoSecretFiles, requireNoSecretInput, Selection, type UploadOptions } from "@conun/sdk/internal/node";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
+import type { UploadFlags } from "../../program/upload-options.ts";
 import { taskOf, withArguments } from "./common-arguments.ts";
 import { type IsHeader, type RowForm, readTable, type TableOptions } from "./csv.ts";
 import { requireEncoding } from "./encoding.ts";
-import { fileWarnings, folderWarnings, headOf } from "./exposure.ts";
+import { headOf, reviewFolder } from "./exposure.ts";
 import { FolderFiles } from "./folder.ts";
 import { readJson } from "./jsonl.ts";
 import { listInputs } from "./listing.ts";
@@ -32,7 +34,7 @@ interface InputPlace {
 }
 
 /** Where a map's inputs come from, and how a file of them is read. */
-export interface InputSource extends InputPlace, TableOptions {
+export interface InputSource extends InputPlace, TableOptions, Pick<UploadFlags, "excludeFiles" | "baseFolder"> {
   /** That of a text without a byte order mark; UTF-8. */
   readonly encoding?: string | undefined;
   /** Arguments of every task, before its own. */
@@ -64,7 +66,7 @@ export interface MapInputs {
   readonly close: () => Promise<void>;
 }
 
-export interface OpenInputsOptions {
+export interface OpenInputsOptions extends Pick<UploadOptions, "allowSecret"> {
   /** File or address of the program, whose name tasks have as their first argument. */
   readonly program: string;
   /** Where results will be written: no input. */
@@ -86,6 +88,8 @@ type Opened = Omit<MapInputs, "count" | "chunkTasks" | "notes" | "inForm"> &
   Pick<Reading, "notes"> & {
     /** What messages call an input. */
     readonly nameOf: (task: number) => string;
+    /** Whether the user allows secrets in the file of inputs. */
+    readonly isAllowed?: boolean;
     readonly inForm?: ((form: RowForm) => Promise<Opened>) | undefined;
   };
 
@@ -96,7 +100,7 @@ const TOLD_EVERY = 10_000;
  * Opens the inputs of a map and looks at all of them once: what is wrong with one is found before anything is stored.
  *
  * @throws CliError USAGE if none or several sources are given, a line is not what it must be, or an input is too large;
- * INPUTS_UNREADABLE, INPUTS_EMPTY; StorageError STORAGE_TOO_LARGE if they are more than a job holds; the signal's reason.
+ * INPUTS_UNREADABLE, INPUTS_EMPTY; ConunError SECRET_FOUND; StorageError STORAGE_TOO_LARGE if they are more than a job holds; the signal's reason.
  */
 export async function openInputs(source: InputSource, options: OpenInputsOptions): Promise<MapInputs> {
   requireOneSource(source);
@@ -134,6 +138,7 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
         },
       );
     }
+    if (!opened.isAllowed) requireNoSecretInput(input, options, () => opened.nameOf(count));
     const bytes = sizeOf(input, name);
     if (bytes > MAX_REGION_BYTES) throw tooLarge(opened.nameOf(count), bytes);
     plan.add(bytes);
@@ -141,7 +146,7 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
     signal?.throwIfAborted();
     onRead?.(count);
   }
-  const { nameOf: _, inForm: reopen, ...inputs } = opened;
+  const { nameOf: _, isAllowed: _allowed, inForm: reopen, ...inputs } = opened;
   const inForm = reopen && (async (form: RowForm) => survey(await reopen(form), { ...options, onRead: undefined }));
   return { ...inputs, inForm, notes: opened.notes(), count, chunkTasks: plan.chunkTasks };
 }
@@ -158,12 +163,14 @@ async function byEnding(source: InputSource): Promise<InputSource> {
 async function open(source: InputSource, options: OpenInputsOptions): Promise<Opened> {
   const { out, join, allowsFiles = false, signal } = options;
   await requireFitting(source);
+  const { excludeFiles, baseFolder } = source;
+  const upload = { excludeFiles, baseFolder, allowSecret: options.allowSecret, outputs: [out, join], signal };
   const folder = source.folder ?? source.inputs;
   if (folder !== undefined) {
     const mirrored = source.folder !== undefined;
-    const listing = await listInputs(folder, { recursive: mirrored, outputs: [out, join] });
+    const listing = await listInputs(folder, { ...upload, recursive: mirrored });
     const { names } = listing;
-    const warnings = await folderWarnings(folder, listing, signal);
+    const warnings = await reviewFolder(folder, listing, upload);
     const files = await FolderFiles.open(folder, names, signal);
     const place = `${mirrored ? "folder" : "inputs"} ${await placeOf(folder)}`;
     return {
@@ -180,16 +187,22 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
   }
   const [kind, name, readerOf] = textOf(source, options);
   const { encoding } = source;
+  // Only its name counts here, because it may be a pipe.
+  await requireNoSecretFiles([{ path: name }], upload, { files: 0 });
   const file = await openText(name, signal);
   const lines = () => textLines(file.path, { name, encoding, signal });
   const readBy = async (reader: ReaderOf): Promise<Opened> => {
     const { variant, ...reading } = await reader({ name: textName(name), folder: file.folder, lines });
-    const warnings = await fileWarnings(name === "-" ? "standard input" : name, file.path);
-    const ofPipe = name === "-" ? pipeWarnings(await headOf(file.path)) : [];
+    const head = await headOf(file.path, name);
+    const isAllowed = name !== "-" && new Selection(upload).allows(name);
+    // A private key spans several lines, and so several inputs.
+    if (!isAllowed) requireNoSecretInput(head, options, () => textName(name));
+    const ofPipe = name === "-" ? pipeWarnings(head) : [];
     return {
       ...reading,
       origin: { kind, folder: file.folder },
-      notes: () => [...reading.notes(), ...warnings, ...ofPipe],
+      notes: () => [...reading.notes(), ...ofPipe],
+      isAllowed,
       place: `${kind} ${file.place}`,
       nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
       stamp: () => [file.stamp, ...(encoding === undefined ? [] : [encoding]), ...variant()].join(" "),

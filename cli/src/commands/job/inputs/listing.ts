@@ -2,8 +2,15 @@
 
 import type { Dirent } from "node:fs";
 import { lstat, readdir, realpath, stat } from "node:fs/promises";
-import { join, resolve } from "node:path";
-import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node";
+import { join } from "node:path";
+import {
+  isInside,
+  isResultsFolder,
+  isTemporary,
+  misencodedName,
+  Selection,
+  type UploadOptions,
+} from "@conun/sdk/internal/node";
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
 import { isFailedFolder } from "../results/failed-output.ts";
@@ -17,8 +24,6 @@ import { listed } from "./reading.ts";
 const LOCK = /^(~\$|\.~lock\.|\.#)/;
 /** What Windows and macOS keep at the root of a drive. */
 const OF_DRIVE = /^(\$RECYCLE\.BIN|System Volume Information|\.fseventsd|\.TemporaryItems)$/i;
-/** The default names of result folders. */
-const DEFAULT_OUT = /^conun-(here-)?[0-9a-f]{8}$/;
 
 /** What a results folder has beside its results. */
 const isSideFile = (name: string): boolean => name === LOGS || name === RENAMED_LOG || isFailedFolder(name);
@@ -41,6 +46,7 @@ const NOTES = {
   linkedFolder: "skipped links to folders that are inside the folder anyway",
   index: "skipped the index of an earlier job",
   side: "skipped the logs and failed outputs of an earlier job",
+  excluded: "skipped version history and excluded files",
   junk: "skipped system, lock and backup files",
 } as const;
 
@@ -61,11 +67,9 @@ export interface Listing {
   readonly notes: readonly string[];
 }
 
-export interface ListingOptions {
+export interface ListingOptions extends UploadOptions {
   /** Whether to include subfolders, in natural order. Without them, names are sorted as programs sort them. */
   readonly recursive: boolean;
-  /** Files and folders that the command writes. */
-  readonly outputs?: readonly (string | undefined)[];
 }
 
 /** Throws CliError INPUTS_UNREADABLE, INPUTS_EMPTY. */
@@ -74,9 +78,7 @@ export async function listInputs(folder: string, options: ListingOptions): Promi
   const root = await realpath(place).catch((cause: unknown) => {
     throw unreadable("folder", folder, cause);
   });
-  const real = (path: string) => realpath(path).catch(() => resolve(path));
-  const outputs = new Set(await Promise.all((options.outputs ?? []).flatMap((path) => path ?? []).map(real)));
-  const source = { folder, root, outputs, recursive: options.recursive };
+  const source = { folder, place, root, selection: new Selection(options), recursive: options.recursive };
   const listing = await new Walk(source, true).run();
   if (listing.names.length > 0) return listing;
   // A folder that holds nothing but folders of results was named for them.
@@ -93,8 +95,10 @@ export async function listInputs(folder: string, options: ListingOptions): Promi
 interface Source {
   /** As the user named it. */
   readonly folder: string;
+  readonly place: string;
+  /** The same without links. */
   readonly root: string;
-  readonly outputs: ReadonlySet<string>;
+  readonly selection: Selection;
   readonly recursive: boolean;
 }
 
@@ -137,33 +141,34 @@ class Walk {
   /** @param below Empty, or a path that ends with `/`. */
   async #folder(below: string): Promise<void> {
     const path = join(this.#source.root, below);
-    const entries = await this.#entries(below);
+    const all = await readdir(path, { withFileTypes: true }).catch((cause: unknown) => {
+      throw unreadable("folder", join(this.#source.folder, below), cause);
+    });
+    const names = all.map(({ name }) => name);
+    const maySkip = below !== "" && this.#skipsResults;
+    if (maySkip && (await isResultsFolder(path, names))) return this.#note("results", below);
+    const entries = await this.#entries(below, all);
     const isIndexed = entries.some(({ name }) => name === INDEX) && (await hasOwnIndex(path));
-    if (below !== "" && this.#skipsResults) {
-      if (isIndexed || entries.some(({ name }) => isMark(name))) return this.#note("results", below);
-      if (entries.length > 0 && entries.every(({ name }) => NUMBERED_RESULT.test(name))) this.#note("numbered", below);
-    }
+    if (maySkip && entries.length > 0 && entries.every(({ name }) => NUMBERED_RESULT.test(name)))
+      this.#note("numbered", below);
     for (const entry of entries) {
       const name = `${below}${entry.name}`;
       // On Windows, a listing also calls the files and folders of OneDrive links.
       const kind = entry.isSymbolicLink() ? await lstat(join(path, entry.name)).catch(() => entry) : entry;
-      if (this.#source.outputs.has(join(path, entry.name))) this.#note("output", name);
+      if (this.#source.selection.isOutput(join(path, entry.name))) this.#note("output", name);
       else if (isIndexed && entry.name === INDEX) this.#note("index", name);
       else if (isMark(entry.name)) this.#note("notFinal", name);
       else if (kind.isFile()) this.#names.push(name);
       else if (kind.isSymbolicLink()) await this.#link(name);
       else if (!kind.isDirectory()) this.#note("special", name);
       else if (!this.#source.recursive) this.#note("subfolder", name);
-      else if (DEFAULT_OUT.test(entry.name)) this.#note("results", `${name}/`);
       else await this.#folder(`${name}/`);
     }
   }
 
-  async #entries(below: string): Promise<Dirent[]> {
-    const [path, shown] = [join(this.#source.root, below), join(this.#source.folder, below)];
-    const all = await readdir(path, { withFileTypes: true }).catch((cause: unknown) => {
-      throw unreadable("folder", shown, cause);
-    });
+  async #entries(below: string, all: Dirent[]): Promise<Dirent[]> {
+    const { place, root, selection } = this.#source;
+    const path = join(root, below);
     const isOfResults =
       all.some(({ name }) => name === RECORD_FOLDER || NUMBERED_RESULT.test(name)) ||
       (all.some(({ name }) => name === INDEX) && (await hasOwnIndex(path)));
@@ -171,7 +176,8 @@ class Walk {
     for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
       const { name } = entry;
       if (name === RECORD_FOLDER) continue;
-      if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
+      if (selection.skips(join(place, below, name))) this.#note("excluded", `${below}${name}`);
+      else if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
         this.#note("junk", `${below}${name}`);
       else if (isOfResults && isSideFile(name)) this.#note("side", `${below}${name}`);
       else entries.push(entry);

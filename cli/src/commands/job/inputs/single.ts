@@ -1,13 +1,13 @@
 /** The input of `job run`. */
 import { createHash } from "node:crypto";
-import { stat } from "node:fs/promises";
+import { realpath, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { withoutCredentials } from "@conun/sdk/internal";
+import { requireNoSecretFiles, requireNoSecretInput } from "@conun/sdk/internal/node";
 import { featuresOf } from "@conun/sdk/internal/request";
-import { secretsWarning } from "@conun/sdk/node";
 import { readInput } from "../../../files.ts";
+import { uploadOptionsOf } from "../../program/upload-options.ts";
 import type { CommandOptions } from "../placeholders/command.ts";
-import { fileWarnings } from "./exposure.ts";
 import { isLargeInput } from "./folder.ts";
 import type { MapInputs } from "./inputs.ts";
 import { pipeWarnings } from "./powershell.ts";
@@ -28,15 +28,16 @@ export async function singleInput(
     .update(JSON.stringify(args ?? []))
     .update(stdin ?? resolve(file))
     .digest("hex");
-  const name = file === "-" ? "standard input" : file;
-  const warnings = stdin ? [secretsWarning([[name, stdin]]) ?? []].flat() : await fileWarnings(name, file);
+  const isFile = found?.isFile() === true;
+  if (isFile) await requireNoSecretFiles([{ path: file, target: await realpath(file) }], uploadOptionsOf(options));
+  requireNoSecretInput({ stdin: isFile ? undefined : stdin, args }, options, () => "The input");
   return {
     read: () => [task],
     count: 1,
     chunkTasks: 1,
     rows: { columns: ["input"], read: () => [[basename(file)]] },
-    origin: { kind: found?.isFile() ? "files" : "stdin", folder: dirname(file) },
-    notes: [...warnings, ...(stdin && file === "-" ? pipeWarnings(stdin) : [])],
+    origin: { kind: isFile ? "files" : "stdin", folder: dirname(file) },
+    notes: stdin && file === "-" ? pipeWarnings(stdin) : [],
     place: `run ${digest}`,
     stamp: () => digest,
     close: async () => undefined,

@@ -12,6 +12,7 @@ import type { Context } from "../../../globals.ts";
 import { count } from "../../../output/output.ts";
 import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
+import { uploadOptionsOf } from "../../program/upload-options.ts";
 import { inputWarnings } from "../expectations/inputs.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
 import { fileWarnings } from "../placeholders/file-notes.ts";
@@ -64,7 +65,7 @@ export async function stageInputs(
   if (read === inputs.read) return { program, inputs };
   if (sizes.size > 0) {
     const paths = [...sizes.keys()];
-    // A folder of inputs was searched when it was opened.
+    // The links of a folder of inputs were named when it was opened.
     const warnings = inputs.origin.kind === "files" ? [] : await namedFileWarnings(paths, inputs.origin.folder, signal);
     const bytes = sizes.values().reduce((sum, size) => sum + size);
     note(
@@ -106,6 +107,7 @@ export async function fitToTasks(
   using shown = following(context);
   const staged = await stageFiles(conun, program, read, {
     ...shown,
+    ...uploadOptionsOf(options),
     pool: options.pool,
     private: options.private,
     disk: inBytes(options.disk),

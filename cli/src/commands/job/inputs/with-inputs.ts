@@ -1,5 +1,4 @@
 import { withoutCredentials } from "@conun/sdk/internal";
-import { isInside } from "@conun/sdk/internal/node";
 import { featuresOf, type JobRequest } from "@conun/sdk/internal/request";
 import type { Context } from "../../../globals.ts";
 import { type CommandOptions, namesColumn } from "../placeholders/command.ts";
@@ -11,17 +10,16 @@ import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 export async function withInputs<T>(
   context: Context,
   program: string,
-  options: InputSource &
-    CommandOptions &
-    JobRequest & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
+  options: InputSource & CommandOptions & JobRequest,
   use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<T>,
 ): Promise<T> {
   const bar = inputsBar(context);
-  const { out, join, files } = options;
+  const { out, join, allowSecret } = options;
   const opening = openInputs(options, {
     program: withoutCredentials(program),
     out,
     join,
+    allowSecret,
     allowsFiles: featuresOf(options).container,
     isHeader: (cells) => namesColumn(options, cells),
     signal: context.signal,
@@ -30,11 +28,6 @@ export async function withInputs<T>(
   const inputs = await opening.finally(bar.end);
   try {
     for (const note of formlessNotes(inputs)) context.out.note(note);
-    if (files !== undefined && out !== undefined && isInside(files, out)) {
-      context.out.note(
-        `warning: ${out} is inside --files ${files}: the next run packs these results with the program, and posts a new job instead of resuming this one`,
-      );
-    }
     return await use(inputs, bar);
   } finally {
     await inputs.close();

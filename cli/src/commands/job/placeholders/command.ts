@@ -1,11 +1,11 @@
 /** When a container's command is searched for placeholders and mounts. */
+import type { UploadFlags } from "../../program/upload-options.ts";
 import type { ContainerOptions } from "../containers/options.ts";
 import { isPlaceholder, parseWord } from "./template.ts";
 
-export interface CommandOptions extends ContainerOptions {
+export interface CommandOptions extends ContainerOptions, UploadFlags {
   readonly arg?: readonly string[] | undefined;
   readonly placeholders?: boolean | undefined;
-  readonly files?: string | undefined;
 }
 
 /** A variable of a program whose command continues in its tasks' arguments, so that no other command fits those tasks. */

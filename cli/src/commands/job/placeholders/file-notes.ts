@@ -1,7 +1,7 @@
 /** What a container's command may wrongly expect of the files that are sent. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
-import { namesDataFolder, readsFileTimes } from "@conun/sdk/internal/node";
+import { localPathOf, namesDataFolder, readsFileTimes, sentPlaces } from "@conun/sdk/internal/node";
 import { type CommandOptions, wordsIn } from "./command.ts";
 
 export function fileWarnings(options: CommandOptions): string[] {
@@ -20,8 +20,10 @@ export function fileWarnings(options: CommandOptions): string[] {
 }
 
 /** The name of the folder of --files, if a path of the command begins with it and tasks have no such folder. */
-function droppedFolderIn(text: string, { files, native }: CommandOptions): string | undefined {
-  if (files === undefined || native) return undefined;
+function droppedFolderIn(text: string, options: CommandOptions): string | undefined {
+  const [only, ...others] = sentPlaces(options);
+  if (only?.name !== "" || others.length > 0 || options.native) return undefined;
+  const files = only.path;
   const name = basename(resolve(files));
   const isNamed = text.split(/[\s"'=<(]+/).some((word) => join(word).startsWith(`${name}${sep}`));
   return isNamed && !existsSync(join(files, name)) ? name : undefined;
@@ -29,7 +31,7 @@ function droppedFolderIn(text: string, { files, native }: CommandOptions): strin
 
 /** Whether a task finds a file of --files by its relative path. */
 export function isInWorkingFolder(path: string, options: CommandOptions): boolean {
-  const { env, files, native } = options;
-  if (files === undefined || !(native || (env && !namesDataFolder(wordsIn(options))))) return false;
-  return existsSync(join(files, path)) || join(path) === basename(files);
+  const { env, native } = options;
+  if (!(native || (env && !namesDataFolder(wordsIn(options))))) return false;
+  return localPathOf(path, sentPlaces(options)) !== undefined;
 }

@@ -19,7 +19,7 @@ type Source = InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">;
 const PLACES = ["folder", "inputs", "lines", "csv", "jsonl"] as const;
 
 export async function describeInputs(given: Source, inputs: MapInputs): Promise<JobRecord["inputs"]> {
-  const { program, out, join, encoding, rows, headerLine, allRows, arg } = given;
+  const { program, out, join, encoding, rows, headerLine, allRows, arg, excludeFiles } = given;
   const kind = PLACES.find((one) => given[one] !== undefined) ?? "folder";
   const path = resolve(given[kind] ?? "");
   const found = given[kind] === "-" ? undefined : await stat(path).catch(() => undefined);
@@ -33,14 +33,16 @@ export async function describeInputs(given: Source, inputs: MapInputs): Promise<
     headerLine,
     allRows,
     arg,
+    excludeFiles,
+    baseFolder: excludeFiles && resolve(),
   };
   const stays = found?.isFile() === true || found?.isDirectory() === true;
   return { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
 }
 
-/** The job is posted, so its table's header and totals are no longer in doubt. */
+/** The job is posted, so its table's header and totals are no longer in doubt, and nothing is uploaded. */
 const reopen = (source: Source, signal: AbortSignal): Promise<MapInputs> =>
-  openInputs(source, { ...source, allowsFiles: true, isHeader: () => true, skipsTotals: true, signal });
+  openInputs(source, { ...source, allowsFiles: true, allowSecret: "*", isHeader: () => true, skipsTotals: true, signal });
 
 /** Whether the inputs have the same cells as when a job got this stamp, in whatever form its tasks read them. */
 const isUnchanged = (inputs: MapInputs, stamp = ""): boolean =>

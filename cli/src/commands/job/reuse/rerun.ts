@@ -40,9 +40,9 @@ import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./sel
 const INSPECTED_AT_ONCE = 8;
 
 export interface RerunOptions extends JobOptions, InputSource, WaitingOptions {
-  readonly out?: string;
+  readonly out?: string | undefined;
   /** File that takes inputs and results as one table. */
-  readonly join?: string;
+  readonly join?: string | undefined;
   /** False: post and return at once. */
   readonly wait: boolean;
   readonly reuseMounted?: boolean;

@@ -2,7 +2,8 @@ import { constants } from "node:fs";
 import { cp, lstat, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { rawPath } from "@conun/sdk/internal/node";
+import { type FilesOptions, listFiles, rawPath } from "@conun/sdk/internal/node";
+import { MOST_PACKED_BYTES } from "@conun/sdk/scripts";
 import { decodeName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { wordsOf } from "../../../output/words.ts";
@@ -14,7 +15,7 @@ export interface NativeTask extends Omit<ProcessOptions, "cwd"> {
   readonly program: NativeProgram;
   /** The files that are packed with it, by their paths in its folder. */
   readonly modules: readonly string[];
-  readonly files?: string | undefined;
+  readonly files?: FilesOptions | undefined;
   readonly args: readonly string[];
   /** The interpreter or compiler, if not the language's usual one. */
   readonly interpreter?: string | undefined;
@@ -26,7 +27,7 @@ export interface NativeRun extends Run {
 
 /** The start of a string literal that names one of the sandbox's folders. */
 const SANDBOX_PATH = /(["'`])\/(data|out)(?=[/"'`])/g;
-const COPY = { recursive: true, dereference: true, mode: constants.COPYFILE_FICLONE };
+const COPY = { dereference: true, mode: constants.COPYFILE_FICLONE };
 
 /**
  * Runs a program once, outside the sandbox, in a temporary folder that holds a copy of its files.
@@ -54,9 +55,11 @@ export async function runNatively(task: NativeTask): Promise<NativeRun> {
 }
 
 /** As in the sandbox, a file is found by its bare name, below `/data`, and below `data`. */
-async function copyFiles(files: string, root: string): Promise<void> {
-  const name = (await stat(files)).isFile() ? basename(files) : "";
-  for (const folder of ["work", "data"]) await cp(files, join(root, folder, name), COPY);
+async function copyFiles(options: FilesOptions, root: string): Promise<void> {
+  const { files } = await listFiles(options, MOST_PACKED_BYTES);
+  if (files.length === 0) return;
+  for (const { name, path } of files)
+    for (const folder of ["work", "data"]) await cp(path, join(root, folder, name), COPY);
   const alias = join(root, "work", "data");
   if (!(await lstat(alias).catch(() => undefined))) await symlink(join(root, "data"), alias, "junction");
 }

@@ -1,6 +1,7 @@
 /** The text of a container's program, which shows what it expects of its surroundings. */
 import { readFileSync, statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
+import { localPathOf, sentPlaces } from "../../upload/places.ts";
 import type { ContainerOptions } from "../options.ts";
 import { isRScript } from "../script.ts";
 
@@ -48,17 +49,17 @@ const scriptLines = (path: string): CodeLine[] => linesOf(textAt(path), language
 const commandLines = (command: readonly string[]): CodeLine[] => linesOf(command.join(" "), "shell");
 
 /** The paths of the scripts of --files that a command names, also through other scripts, by the words that name them. */
-export function scriptsOf({ command = [], files }: Pick<ContainerOptions, "command" | "files">): Map<string, string> {
+export function scriptsOf(options: Pick<ContainerOptions, "command" | "files" | "baseFolder">): Map<string, string> {
   const scripts = new Map<string, string>();
-  if (files === undefined) return scripts;
-  const parts = [commandLines(command)];
+  const places = sentPlaces(options);
+  const parts = [commandLines(options.command ?? [])];
   const tried = new Set<string>();
   for (const part of parts) {
     const words = part.flatMap(({ text }) => text.split(/[\s"';|&()]+/));
     for (const word of words.includes("make") ? [...words, ...MAKEFILES] : words) {
       const name = word.replace(/^(\/data|\.)\//, "");
-      const path = name === basename(files) ? files : join(files, name);
-      if (tried.has(path) || parts.length > MAX_SCRIPTS) continue;
+      const path = localPathOf(name, places);
+      if (path === undefined || tried.has(path) || parts.length > MAX_SCRIPTS) continue;
       tried.add(path);
       if (!SCRIPT_NAME.test(path) && !textAt(path).startsWith("#!")) continue;
       scripts.set(word, path);
@@ -75,7 +76,7 @@ export function scriptsOf({ command = [], files }: Pick<ContainerOptions, "comma
  */
 export function readCode(
   place: string,
-  options: Pick<ContainerOptions, "command" | "files" | "native">,
+  options: Pick<ContainerOptions, "command" | "files" | "baseFolder" | "native">,
   modules: readonly string[] = [],
 ): CodeLine[] {
   if (options.native) return [place, ...modules.map((name) => join(dirname(place), name))].flatMap(scriptLines);

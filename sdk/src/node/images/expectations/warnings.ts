@@ -12,10 +12,10 @@ import { shellWarnings } from "./shell.ts";
  * @param modules The script's own, by their paths from its folder.
  */
 export function unmetExpectations(path: string, options: ContainerOptions, modules: readonly string[]): string[] {
-  const { command = [], env, files, image, threads = 1 } = options;
+  const { command = [], env, image, threads = 1 } = options;
   // A saved image has its own commands, locale and fonts.
   if (image) return [];
-  const code = readCode(path, { command, files, native: command.length === 0 }, modules);
+  const code = readCode(path, { ...options, native: command.length === 0 }, modules);
   const environment = env ? textAt(env === true ? path : env) : "";
   return [
     ...localeWarnings(code, environment),
