@@ -42,7 +42,14 @@ export async function describeInputs(given: Source, inputs: MapInputs): Promise<
 
 /** The job is posted, so its table's header and totals are no longer in doubt, and nothing is uploaded. */
 const reopen = (source: Source, signal: AbortSignal): Promise<MapInputs> =>
-  openInputs(source, { ...source, allowsFiles: true, allowSecret: "*", isHeader: () => true, skipsTotals: true, signal });
+  openInputs(source, {
+    ...source,
+    allowsFiles: true,
+    allowSecret: "*",
+    isHeader: () => true,
+    skipsTotals: true,
+    signal,
+  });
 
 /** Whether the inputs have the same cells as when a job got this stamp, in whatever form its tasks read them. */
 const isUnchanged = (inputs: MapInputs, stamp = ""): boolean =>
