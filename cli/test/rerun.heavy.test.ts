@@ -119,7 +119,8 @@ describe("a map that is repeated into its results folder", function () {
     has(await map("picky", "ab", "typo", ...table));
     await mkdir(path("february"));
     await writeFile(path("february/rows"), "c");
-    await refused(() => map("picky", "ab", "typo", "--lines", path("february/rows")), /other inputs/);
+    const february = ["map", path("picky"), "--lines", path("february/rows"), "--out", path("typo")];
+    await refused(() => job(...february), /other inputs/);
     const { jobId } = has(await map("picky", "xb", "typo", "--no-wait", ...table), { reused: 1 });
     expect([await results("typo"), existsSync(path("typo.csv"))]).to.eql([["b"], false]);
     has(await job("get", jobId), { code: 1 });

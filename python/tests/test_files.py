@@ -2,7 +2,6 @@
 
 import contextlib
 import io
-import os
 import sys
 import tempfile
 from pathlib import Path
@@ -23,7 +22,7 @@ class Files(Project):
         (self.folder / "inner").mkdir()
         (self.folder / "inner/a.txt").write_text("a")
 
-    def published(self, part, function):
+    def published(self, part, function=abs):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         Parcel(function, []).write(folder)
         return sorted(path.relative_to(folder / part).as_posix() for path in (folder / part).rglob("*.*"))

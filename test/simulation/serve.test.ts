@@ -29,7 +29,8 @@ describe("conun job serve", function () {
       const id = requests++;
       const out = user.path(`out${id}`);
       const tasks = user.write(`${id}.jsonl`, JSON.stringify({ stdin: inputOf(`task-${id}`, 1000 * seconds) }));
-      const words = [PRIMES, ...PLANNED, `--jsonl=${tasks}`, `--out=${out}`, "--check=0", ...flags];
+      const words = [PRIMES, ...PLANNED, `--jsonl=${tasks}`, `--out=${out}`, ...flags];
+      if (!flags.includes("--check=1")) words.push("--check=0");
       input.write(`${JSON.stringify({ id, arguments: words })}\n`);
       const lines = () => (program.out.match(/.+/g) ?? []).map((line) => JSON.parse(line));
       const find = (event: string) => lines().find((line) => line.id === id && line.event === event);

@@ -4,7 +4,6 @@ import collections
 import concurrent.futures
 import itertools
 import operator
-import os
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
@@ -13,10 +12,10 @@ from typing import Any, ParamSpec, TypeVar, Unpack
 
 from .dispatcher import Dispatcher
 from .errors import Caller
+from .files import Files
 from .initializer import Initializer
 from .iterables import is_passive
 from .job_name import name_of
-from .files import Files
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request

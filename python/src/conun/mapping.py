@@ -1,6 +1,5 @@
 """`conun.map` and `conun.attach`."""
 
-import os
 import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
@@ -10,9 +9,9 @@ from .budget import con_text
 from .command import ask
 from .display import Display
 from .errors import Caller, TaskFailed
+from .files import Files
 from .generators import Seed
 from .job_name import name_flags, name_of
-from .files import Files
 from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
 from .request import Request

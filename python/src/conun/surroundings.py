@@ -42,9 +42,10 @@ def is_unsent(path: str, files: tuple[Path, ...]) -> bool:
         return False
     if os.path.isabs(path):
         return is_in_project(path)
-    places = os.path.normpath(path), re.sub(r"^(\./)?data(/|$)", "", path)
     if len(files) != 1:
-        return not any(Path(path).absolute().is_relative_to(one) or one.is_relative_to(Path(path).absolute()) for one in files)
+        whole = Path(os.path.abspath(path))
+        return not any(whole.is_relative_to(one) or one.is_relative_to(whole) for one in files)
+    places = os.path.normpath(path), re.sub(r"^(\./)?data(/|$)", "", path)
     [only] = files
     return not any((only / one).exists() if only.is_dir() else one == only.name for one in places)
 
