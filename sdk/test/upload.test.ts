@@ -110,6 +110,7 @@ describe("local files", () => {
         "README.md": `export HF_TOKEN=hf_${"x".repeat(34)} # or ghp_${"X".repeat(36)}`,
         "runs.txt": "task-ant-colony-optimization-with-a-very-long-name-for-its-run-0001",
         "server.crt": `-----BEGIN CERTIFICATE-----\n${"MIIB".repeat(16)}\n-----END CERTIFICATE-----`,
+        "random.txt": `Qz${TOKEN} ${TOKEN}Qz`,
         "dune.env": "site moisture\n1 4",
         ".env": "\n",
         ".env.local.example": "PASSWORD=change-me",
@@ -153,6 +154,14 @@ describe("local files", () => {
       ]);
       expect(await packed({ allowSecret: [path(".env"), ".ssh", "a/"] })).to.have.length(5);
       expect((await failureOf(packed({ files: path(".env") }))).code).to.equal("SECRET_FOUND");
+    });
+
+    it("stop a native script's image before anything is built, and so does a secret in a command", async () => {
+      await write({ "project/show.py": "import os", "project/.env": "DB_PASSWORD=not-a-real-password" });
+      const building = buildContainerProgram(path("project/show.py"), { native: true, files: path("project") });
+      expect((await failureOf(building)).message).to.contain("project/.env (environment file)");
+      const command = buildContainerProgram(undefined, { image: path("image"), command: ["fetch", TOKEN] });
+      expect((await failureOf(command)).message).to.contain("The command holds a likely secret");
     });
 
     it("are not allowed by the name of a folder above the project", async () => {
@@ -213,7 +222,7 @@ describe("local files", () => {
     });
 
     it("include a Python function, whose values count as inputs", async () => {
-      await write({ "in/a": "", "function.pickle": "0".repeat(100_000) + TOKEN });
+      await write({ "in/a": "", "function.pickle": "\0".repeat(100_000) + TOKEN });
       const options = { files: path("in"), functionFile: path("function.pickle") };
       expect((await failureOf(packed(options))).message).to.contain("The function holds a likely secret");
       expect(await packed({ ...options, allowSecret: "inputs" })).to.eql(["a", "function.pickle"]);

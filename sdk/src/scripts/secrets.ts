@@ -73,11 +73,12 @@ const BY_CONTENT: readonly (readonly [pattern: RegExp, kind: SecretKind])[] = [
   [/aws_secret_access_key["']?\s{0,4}[:=]\s{0,4}["']?[A-Za-z0-9+/]{40}/gi, "AWS key"],
   // A key id alone is no secret: every signed download link has one. Its digit tells it from a protein sequence.
   [/AKIA(?=[A-Z]{0,15}[2-7])[A-Z2-7]{16}\b[^&%]{0,80}?[^\w+/%][A-Za-z0-9+/]{40}(?![\w+/])/g, "AWS key"],
+  // Inside longer base64, these occur by chance. One character may precede them: in a pickle, that is the string's length.
   [
-    /gh[pousr]_[A-Za-z0-9]{36}|github_pat_\w{40}|glpat-[\w-]{20}|npm_[A-Za-z0-9]{36}|hf_[A-Za-z]{34}\b/g,
+    /(?<![\w-]{2})(((gh[pousr]|npm)_[A-Za-z0-9]{36}|hf_[A-Za-z]{34})(?![\w-])|github_pat_\w{40}|glpat-[\w-]{20})/g,
     "access token",
   ],
-  [/xox[bpas]-\d{8,}-[\w-]{10}|sk_live_\w{24}|sk-(proj|ant)-(?=[\w-]{0,39}[A-Z])[\w-]{40}|AIzaSy[\w-]{33}/g, "API key"],
+  [/(?<![\w-]{2})(xox[bpas]-\d{8,}-[\w-]{10}|sk_live_\w{24}|sk-(proj|ant)-[\w-]{40}|AIzaSy[\w-]{33})/g, "API key"],
 ];
 /** Part of every match of these rules. One pass with it spares most data all the others. */
 const MAY_MATCH =
