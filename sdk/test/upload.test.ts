@@ -193,7 +193,14 @@ describe("local files", () => {
       const options = { files: path("p"), outputs: [path("p/runs/first"), path("p/all.csv")], ...following };
       const digest = async () => (await dataLayers(options))[0].digest;
       const before = await digest();
-      await write({ "p/.git/HEAD": "two", "p/.hg/a": "", "p/.jj/a": "", "p/runs/first/0.out": "", "p/all.csv": "" });
+      await write({
+        "p/.git/HEAD": "two",
+        "p/.hg/a": "",
+        "p/.conun-kept/a": "",
+        "p/.jj/a": "",
+        "p/runs/first/0.out": "",
+        "p/all.csv": "",
+      });
       expect([await digest(), notices]).to.eql([before, []]);
       await write({ "p/runs/2/.conun-results/record.jsonl": "", "p/runs/2/0.out": "", "p/conun-0123abcd/a": "" });
       await write({ "p/old/index.csv": "\uFEFFinput,output,exit code,steps,cost\n" });

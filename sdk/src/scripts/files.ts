@@ -1,8 +1,8 @@
 /** What systems leave behind in folders. */
 const JUNK = /^(\.DS_Store|Thumbs\.db|desktop\.ini|\._.*|__pycache__|\.conun-results)$/i;
 
-/** In a work tree or a submodule, `.git` is a file. */
-const VERSION_HISTORY = /^(\.(git|hg|svn|jj|bzr|sl|pijul|dvc|fslckout)|_darcs|_FOSSIL_)$/;
+/** In a work tree or a submodule, `.git` is a file. `.conun-kept` has the earlier versions of files that tasks replaced. */
+const VERSION_HISTORY = /^(\.(conun-kept|git|hg|svn|jj|bzr|sl|pijul|dvc|fslckout)|_darcs|_FOSSIL_)$/;
 
 export const isVersionHistory = (name: string): boolean => VERSION_HISTORY.test(name);
 

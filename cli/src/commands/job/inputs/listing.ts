@@ -188,12 +188,12 @@ class Walk {
   }
 
   async #link(name: string): Promise<void> {
-    const { root, outputs, recursive } = this.#source;
+    const { root, selection, recursive } = this.#source;
     const target = await realpath(join(root, name)).catch(() => undefined);
     if (target === undefined) return void this.#refused.broken.push(name);
     const kind = await stat(target);
     if (kind.isDirectory()) {
-      if (outputs.has(target)) return this.#note("output", name);
+      if (selection.isOutput(target)) return this.#note("output", name);
       if (!recursive) return this.#note("subfolder", name);
       return isInside(root, target) ? this.#note("linkedFolder", name) : void this.#refused.leaving.push(name);
     }
