@@ -56,7 +56,7 @@ class AtHome(unittest.TestCase):
 class Mapped(AtHome):
     def mapped(self, function, inputs, meanwhile=lambda: None, is_saved=True, is_new_job=True):
         parcel = Parcel(function, zip(inputs))
-        files = WrittenFiles(None, parcel.folders.texts, None, lambda _: None)
+        files = WrittenFiles((), parcel.folders.texts, None, lambda _: None)
         files.begin(is_new_job)
         meanwhile()
         script, *_ = parcel.write(Path(tempfile.mkdtemp(dir=self.outside)))

@@ -99,7 +99,7 @@ class Run:
             self._decoder = Decoder({"__main__", *own_modules()}, {}, {"__main__"})
         else:
             self.total, self._decoder = len(work.inputs), work.decoder
-        sent, named = (None, set()) if isinstance(work, Posted) else (work.files, work.folders.texts)
+        sent, named = ((), set()) if isinstance(work, Posted) else (work.files, work.folders.texts)
         self._files = WrittenFiles(sent, named, origin_of, self._display.note)
         self._messenger = Messenger(self._decoder, caller)
         self.cost: Cost | None = None

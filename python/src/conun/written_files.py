@@ -33,16 +33,17 @@ def require_no_files(trial: dict[str, Any]) -> None:
 
 
 class WrittenFiles:
-    """For one run. sent: the path of `files=`. named: the function's strings. origin_of: for an executor."""
+    """For one run. sent: the paths of `files=`. named: the function's strings. origin_of: for an executor."""
 
     def __init__(
         self,
-        sent: Path | None,
+        sent: Collection[Path],
         named: Collection[str],
         origin_of: Callable[[int], Origin | None] | None,
         note: Callable[[str], None],
     ) -> None:
-        self._sent, self._named, self._origin_of, self._placer = sent, named, origin_of, Placer(note)
+        self._sent = [one.resolve() for one in sent]
+        self._named, self._origin_of, self._placer = named, origin_of, Placer(note)
         # By task: the field `files` of its result until that is placed, and then its origin for a correction.
         self._waiting: dict[int, dict[str, Any]] = {}
         self._given: dict[int, tuple[str, Origin]] = {}
@@ -100,7 +101,7 @@ class WrittenFiles:
 
         def manner_of(name: str) -> str:
             manner = manners.get(name)
-            if manner in (None, UPDATED) and self._sent and (origin.folder / name).resolve().is_relative_to(self._sent):
+            if manner in (None, UPDATED) and any(map((origin.folder / name).resolve().is_relative_to, self._sent)):
                 return UPDATED
             if manner == APPENDED and not is_correction:
                 return APPENDED
