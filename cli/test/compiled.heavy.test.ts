@@ -32,14 +32,17 @@ describe("C and C++ from source", function () {
     expect(code, stderr).to.equal(0);
   });
 
-  it("a program's own rand replaces the library's, and a long in a header gets a warning", async () => {
+  it("a program's own rand replaces the library's, and a long in a header is refused until it is accepted", async () => {
     await write({
       "own.c": '#include "count.h"\nint rand(void) { return 4; }\nint main() { count n = rand(); return n - 4; }',
       "count.h": "typedef long count;",
     });
-    const { code, stderr } = await conun(["program", "check", path("own.c"), "--input", path("count.h")], env());
+    const check = ["program", "check", path("own.c"), "--input", path("count.h")];
+    const refused = await conun(check, env());
+    expect(refused.code).not.to.equal(0);
+    expect(refused.stderr).to.match(/count.h:1 uses `long`.*int64_t/s);
+    const { code, stderr } = await conun(check, { ...env(), CONUN_CFLAGS: "-DCONUN_ACCEPT_32_BIT_LONG" });
     expect(code, stderr).to.equal(0);
-    expect(stderr).to.contain("warning: count.h:1 uses `long`");
   });
 
   it("a mistake is told by its line", async () => {

@@ -14,4 +14,6 @@ export {
   withOriginalNames,
   withSafeNames,
 } from "./names/renaming.ts";
+export { CLOCK } from "./pack/clock.ts";
+export { DIFFERENCES, type DifferenceKind, differenceKind, differenceText } from "./pack/differences.ts";
 export { type Suspender, useSuspender } from "./suspender.ts";

@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { Following } from "../packages/progress.ts";
+import { requireWideFormats } from "./portability.ts";
 import type { Zig } from "./zig.ts";
 
 export const IS_C = /\.c$/;
@@ -47,8 +48,8 @@ export interface Sources {
   readonly flags?: readonly string[] | undefined;
   readonly cxxFlags?: readonly string[] | undefined;
   readonly vectors?: boolean | undefined;
-  /** Set for a user's own sources, which are linked with `runtime/linux`: where they may still differ from a native build. */
-  readonly own?: { readonly warnings: readonly string[] } | undefined;
+  /** Set for a user's own sources, which are linked with `runtime/linux`: their texts and those of their headers, by path. */
+  readonly own?: ReadonlyMap<string, string> | undefined;
 }
 
 /**
@@ -59,7 +60,7 @@ export interface Sources {
  */
 export async function compileObjects(
   zig: Zig,
-  { folder, files, flags = [], cxxFlags = [], vectors = false }: Sources,
+  { folder, files, flags = [], cxxFlags = [], vectors = false, own: texts }: Sources,
   {
     to,
     headers,
@@ -83,10 +84,13 @@ export async function compileObjects(
       if (failed) return;
       onProgress?.(`compiling ${name}: ${done} of ${files.length} files`, done / files.length);
       const own = [...(IS_C.test(file) ? [] : cxx), ...flags, `./${file}`, "-o", objects[index] as string];
-      await zig.run([...common, ...own], folder).catch((error: unknown) => {
-        failed = true;
-        throw error;
-      });
+      await zig
+        .run([...common, ...own], folder)
+        .then(texts && requireWideFormats)
+        .catch((error: unknown) => {
+          failed = true;
+          throw error;
+        });
       done++;
     }
   };

@@ -1,7 +1,6 @@
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, relative, resolve, sep } from "node:path";
 import { IS_SOURCE, type Sources } from "./objects.ts";
-import { portabilityWarnings } from "./portability.ts";
 
 const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]+)"/gm;
 const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)'/g;
@@ -32,14 +31,7 @@ export async function projectAt(path: string): Promise<Project | undefined> {
   const files = found.isFile() ? sources : named;
   const flags = [...HEADERS.map((one) => `-I${one}`), ...ownFlags(folder)];
   const included = [...texts.keys()];
-  return {
-    folder,
-    files,
-    included,
-    flags,
-    vectors: flags.includes("-msimd128"),
-    own: { warnings: portabilityWarnings(texts) },
-  };
+  return { folder, files, included, flags, vectors: flags.includes("-msimd128"), own: texts };
 }
 
 /** The compiler runs in the sources' folder; whoever names one of headers may mean it from where they are, too. */

@@ -5,14 +5,16 @@ import { folderOnce, writeFiles } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
 import { RUNTIME_FILES } from "./embedded.ts";
 import { compileObjects, type Sources, targetOf } from "./objects.ts";
+import { SANDBOX_HEADER } from "./sandbox-header.ts";
 import { ZIG_VERSION, type Zig } from "./zig.ts";
 
 /** Stands for the compiler and these files: what other versions have built is not found. Raise the number where flags change. */
 export const versionOf = (files: unknown): string => digestOf(JSON.stringify([1, ZIG_VERSION, targetOf(false), files]));
 
-const LINUX = "linux/libc.c";
+const LINUX = ["linux/libc.c", "linux/clock.c"];
+const FILES = { ...RUNTIME_FILES, "linux/sandbox.h": SANDBOX_HEADER };
 /** What every program is built with. Programs by name keep their results, and so their C library. */
-export const COMMON_FILES = Object.fromEntries(Object.entries(RUNTIME_FILES).filter(([path]) => path !== LINUX));
+export const COMMON_FILES = Object.fromEntries(Object.entries(RUNTIME_FILES).filter(([path]) => !LINUX.includes(path)));
 
 /** Of the libraries' sources: what is for other systems, or would be there twice. */
 const LEFT_OUT = /(^|\/)(cxa_noexception|cxa_thread_atexit|new|int128_builtins)\.cpp$/;
@@ -25,6 +27,8 @@ export interface Runtime {
   readonly guard?: string;
   /** The object that makes the C library behave as on Linux. */
   readonly linux: string;
+  /** The object with the clocks and the process id. */
+  readonly clock: string;
 }
 
 /**
@@ -34,7 +38,7 @@ export interface Runtime {
 export async function openRuntime(zig: Zig, isCxx: boolean, following: Following): Promise<Runtime> {
   /** A folder with those of our files whose paths fit, and with what `build` makes of them. */
   const built = (pattern: RegExp, build?: (folder: string) => Promise<void>): Promise<string> => {
-    const files = Object.entries(RUNTIME_FILES).filter(([path]) => pattern.test(path));
+    const files = Object.entries(FILES).filter(([path]) => pattern.test(path));
     return folderOnce(join("compilers", versionOf(files).slice(0, 16)), async (folder) => {
       await writeFiles(folder, files);
       await build?.(folder);
@@ -55,10 +59,10 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     archive(folder, "the C library", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]),
   );
   const compat = await built(/^linux\//, async (folder) => {
-    await compileObjects(zig, { folder, files: [LINUX] }, { to: folder, headers, name: LINUX });
+    await compileObjects(zig, { folder, files: LINUX }, { to: folder, headers, name: "the C library" });
   });
-  const linux = join(compat, "0.o");
-  if (!isCxx) return { headers, linux, libraries: [join(own, "library.a")] };
+  const common = { headers, linux: join(compat, "0.o"), clock: join(compat, "1.o") };
+  if (!isCxx) return { ...common, libraries: [join(own, "library.a")] };
   const cxx = await built(/\.cpp$/, async (folder) => {
     following.onNotice?.("building the C++ library, once for this machine: a minute of one core");
     const sourcesIn = async (...folders: readonly string[]): Promise<string[]> => {
@@ -98,5 +102,5 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     ]);
     await compileObjects(zig, { folder, files: ["terminate.cpp"] }, { to: folder, headers, name: "terminate.cpp" });
   });
-  return { headers, linux, libraries: [join(cxx, "library.a"), join(own, "library.a")], guard: join(cxx, "0.o") };
+  return { ...common, libraries: [join(cxx, "library.a"), join(own, "library.a")], guard: join(cxx, "0.o") };
 }

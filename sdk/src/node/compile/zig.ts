@@ -37,8 +37,8 @@ const MOST_SHOWN = 8000;
 export interface Zig {
   /** Where it has headers, and the sources of libraries. */
   readonly lib: string;
-  /** Throws ConunError `COMPILE_FAILED` with what it has said. */
-  run(args: readonly string[], cwd: string): Promise<void>;
+  /** Gives its warnings. Throws ConunError `COMPILE_FAILED` with what it has said. */
+  run(args: readonly string[], cwd: string): Promise<string>;
 }
 
 /**
@@ -74,7 +74,7 @@ export async function openZig(following: Following): Promise<Zig> {
     run: (args, cwd) =>
       new Promise((resolve, reject) => {
         execFile(join(folder, name), args, { cwd, env, signal, maxBuffer: 2 ** 26 }, (cause, _, said) => {
-          if (cause === null) resolve();
+          if (cause === null) resolve(said);
           else if (signal?.aborted) reject(signal.reason);
           else reject(refusal(said || cause.message));
         });
