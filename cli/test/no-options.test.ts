@@ -96,27 +96,26 @@ describe("work that is given no option", function () {
     expect(await readFile(path("indexed", "1.out"))).to.deep.equal(await readFile(path("indexed", "0.out")));
   });
 
-  it("replicates that are seeded from the clock are warned of", async () => {
-    const program = await file("clock.js", "let seed = Date.now();\nconsole.log((seed * 48271) % 2147483647);");
-    const { stdout, stderr } = await command(
-      "job",
-      "estimate",
-      program,
-      "--lines",
-      await file("same.txt", "1\n2\n3\n"),
-    );
-    expect(stderr).to.contain("clock.js, line 1, may give every task the same random numbers");
-    expect(stdout).to.match(/all 3 tasks that were run locally gave the same output.*the clock is the same/);
+  it("replicates with a fixed seed are warned of, and those that are seeded from the clock differ", async () => {
+    const lines = await file("same.txt", "1\n2\n3\n");
+    const estimate = async (seed: string) => {
+      const program = await file("seeded.js", `console.log((${seed} * 48271) % 2147483647);`);
+      return (await command("job", "estimate", program, "--lines", lines)).stdout;
+    };
+    expect(await estimate("42")).to.contain("all 3 tasks that were run locally gave the same output");
+    expect(await estimate("Date.now()")).not.to.contain("the same output");
   });
 
-  it("an engine's warning is shown by a check, by an estimate and before the question to pay", async () => {
-    const program = await file("dated.js", "console.log(new Date(0).toLocaleDateString());");
-    const lines = await file("one.txt", "1\n");
-    const warning = "Date's toLocaleDateString may give another result than in Node";
-    expect((await command("program", "check", program, "--input", lines)).stderr).to.contain(warning);
-    expect((await command("job", "estimate", program, "--lines", lines)).stdout).to.contain(warning);
-    const { stderr } = await refused("job", "map", program, "--lines", lines);
-    expect(stderr).to.match(new RegExp(`${warning}.*Post this job`, "s"));
+  it("a task that uses today's date stops the job in the trial, or fails on a worker with the remedy", async () => {
+    const program = await file("age.js", `${READ} console.log(+text && new Date().getFullYear() - text);`);
+    const map = ["job", "map", program, "--lines", await file("born.txt", "0\n1990\n"), "--yes"];
+    const stopped = await command(...map, "--out", path("unposted"));
+    expect(stopped.stderr).to.match(
+      /Nothing was posted: task 1 would give another result.*Pass the date as an argument/s,
+    );
+    const posted = await command(...map, "--out", path("ages"), "--allow-failures");
+    expect(posted.stdout).to.match(/task 1.*exit code 77001.*today's date.*Pass the date as an argument/);
+    expect(await text("ages", "0.out")).to.equal("0\n");
   });
 
   it("a row that could be a total is refused, until an option says whether it is a task", async () => {

@@ -1,11 +1,13 @@
 """Maps on the local network."""
 
 import contextlib
+import datetime
 import io
 import json
 import os
 import struct
 import tempfile
+import traceback
 import unittest
 import warnings
 from pathlib import Path
@@ -54,6 +56,15 @@ class Maps(unittest.TestCase):
                 return torch.ones(x)
 
         self.refusal(conun.CannotTravel, "'torch'", conun.map(train, range(100), return_exceptions=True))
+
+    def test_a_task_that_uses_the_date_fails_with_the_remedy(self):
+        def age(born):
+            return datetime.date.today().year - born if born else None
+
+        *others, last = conun.map(age, [0] * 20 + [1990], return_exceptions=True)
+        self.assertEqual(others, [None] * 20)
+        self.assertIsInstance(last, conun.TaskFailed)
+        self.assertRegex("".join(traceback.format_exception(last)), "today's date.*Pass the date as an argument")
 
     def test_warnings_come_before_payment_also_without_progress(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())

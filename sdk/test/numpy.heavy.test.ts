@@ -1,5 +1,5 @@
-import { engineWarnings } from "@conun/vm/pack";
 import { expect } from "chai";
+import { expectFailures, expectOutputs } from "./support/differences.ts";
 import { evaluator } from "./support/evaluator.ts";
 
 const IMPORTS = `import numpy as np
@@ -95,20 +95,44 @@ describe("Python with numpy", function () {
   });
 
   for (const [operation, [fits, overflows]] of Object.entries(LIMITS)) {
-    it(`warns if 32-bit indices overflow in ${operation}, and only then`, async () => {
-      const warnings = async (k: number) => {
-        const { code, stderr } = await run(`n = pd.factorize(np.arange(1001))[0]; k = ${k}; ${operation}`);
-        expect(code, stderr).to.equal(0);
-        return engineWarnings(Buffer.from(stderr));
-      };
-      expect(await warnings(fits)).to.deep.equal([]);
-      expect(String(await warnings(overflows))).to.contain("a 32-bit integer overflowed");
+    it(`fails if 32-bit indices overflow in ${operation}, and only then`, async () => {
+      const source = (k: number) => `n = pd.factorize(np.arange(1001))[0]; k = ${k}; ${operation}`;
+      await expectOutputs(run, { [source(fits)]: "" });
+      await expectFailures(run, "overflow", [source(overflows)]);
     });
   }
 
-  it("warns when pandas reads today's date for the script, but not when it parses one", async () => {
-    expect((await run("pd.Timestamp.today()")).stderr).to.contain("reads the current date");
-    expect((await run("pd.Timestamp('May 2024').year, pd.to_datetime(['1 May 2024']).date")).stderr).to.equal("");
+  it("fails for an overflow however the script ends", () =>
+    expectFailures(run, "overflow", ["import os; np.intp([2**30]) * 4; os._exit(0)"]));
+
+  it("fails for a random count above 32 bits", () =>
+    expectFailures(run, "randomCount", ["np.random.geometric(1e-12, 3)"]));
+
+  it("fails when numpy or pandas reads today's date for the script, but not when it parses one", async () => {
+    const days = "from datetime import datetime; days = pd.Series(pd.date_range('2024', periods=2))";
+    await expectFailures(run, "date", [
+      "pd.Timestamp.today()",
+      "pd.Timestamp('now')",
+      "pd.to_datetime('today')",
+      "np.datetime64('today')",
+      `${days}; days < datetime.now()`,
+      `${days}; days - datetime.now()`,
+    ]);
+    await expectOutputs(run, {
+      "print(pd.Timestamp('May 2024').year, pd.to_datetime(['1 May 2024']).date[0], np.datetime64('2000-01-01'))":
+        "2024 2024-05-01 2000-01-01",
+      "import pickle; print(pickle.loads(pickle.dumps(pd.Timestamp(year=2024, month=5, day=1))).day)": "1",
+    });
+  });
+
+  it("fails when a pool's call sleeps longer than its caller would wait", async () => {
+    const pool = "import time; from concurrent.futures import *; slow = ThreadPoolExecutor().submit(time.sleep, 2)";
+    await expectFailures(run, "timeLimit", [
+      `${pool}; slow.result(timeout=0.3)`,
+      `${pool}; wait([slow], timeout=0.3)`,
+      "import multiprocessing, time; multiprocessing.Pool().apply_async(time.sleep, [2]).get(0.3)",
+    ]);
+    await expectOutputs(run, { [`${pool}; print(slow.result(3), len(list(as_completed([slow]))))`]: "None 1" });
   });
 
   it("recurses 280 levels through functools.cache, and names the limit beyond that", async () => {

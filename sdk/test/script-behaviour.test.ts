@@ -1,11 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
-import { buildProgram } from "@conun/sdk/node";
-import { engineWarnings } from "@conun/vm/pack";
 import { expect } from "chai";
 import { strFromU8, unzipSync } from "fflate";
-import { Measuring } from "../src/requester/plan/measuring.ts";
-import { loadProgram } from "../src/requester/plan/program.ts";
+import { expectFailures, expectOutputs, expectSeeded } from "./support/differences.ts";
 import { evaluator } from "./support/evaluator.ts";
 
 const OPEN = 'open("a", "w")';
@@ -46,6 +43,72 @@ const RECURSIONS = {
   "a sort key":
     "def down(n):\n got = []\n sorted([n], key=lambda n: got.append(n and down(n - 1) + 1))\n return got[0]",
 };
+
+const DATES = "import copy, dataclasses, logging, time; from datetime import date, datetime, timedelta, timezone\n";
+const SEARCH = `def search(rounds):
+    end, done = time.monotonic() + 5, 0
+    while done < rounds and time.monotonic() < end:
+        done += 1
+    return done\n`;
+
+/** The tests of dates and clocks, for each way in which Python is started. */
+function describePythonClock(evaluate: ReturnType<typeof evaluator>) {
+  const run = (source: string, task = 0) => evaluate(DATES + source, task);
+
+  it("fails when the script uses today's date, even if it catches all exceptions", () =>
+    expectFailures(run, "date", [
+      "try: print(date.today().year - 1990)\nexcept BaseException: pass",
+      "def now(): return datetime.now(timezone.utc)\nnow().year",
+      "print(datetime.today())",
+      "f'{datetime.now() - timedelta(7):%d.%m.}'",
+      "datetime.now() - datetime(1990, 1, 1)",
+      "datetime(2020, 1, 1) < datetime.now()",
+      "datetime.fromtimestamp(time.time()).isoformat()",
+      "@dataclasses.dataclass\nclass Row: at: object = dataclasses.field(default_factory=datetime.now)\nprint(Row())",
+      "time.strftime('%Y')",
+      "time.localtime().tm_year",
+      "time.strftime('%F', time.gmtime(int(time.time())))",
+      "time.ctime()",
+    ]));
+
+  it("lets scripts time their work, log, and stamp their files", () =>
+    expectOutputs(run, {
+      "start = datetime.now(); time.sleep(2); took = datetime.now() - copy.copy(start); print(took.days, took.seconds, start < datetime.now())":
+        "0 2 True",
+      "start = time.time(); print(1 / (time.time() - start) > 0)": "True",
+      "logging.basicConfig(format='%(asctime)s'); logging.error('x'); print(date(2000, 1, 1).strftime('%Y'))": "2000",
+      "print(len(time.strftime('%H:%M', time.localtime()) + f'{datetime.now():%X}'), time.strftime('%Y', time.gmtime(0)))":
+        "13 1970",
+      "time.time(); print(datetime.fromtimestamp(946684800, timezone.utc).date())": "2000-01-01",
+      "import gzip, tempfile, zipfile\nwith zipfile.ZipFile(tempfile.TemporaryFile(), 'w') as z: z.writestr('a', gzip.compress(b'a'))":
+        "",
+    }));
+
+  it("cuts no work short for a time limit", () =>
+    expectOutputs(run, {
+      [`${SEARCH}print(*map(search, [10, 100, 20_000]))`]: "10 100 20000",
+      "end, n = time.time() + 2, 0\nwhile time.time() < end: time.sleep(0.001); n += 1\nprint(round(n, -1))": "2000",
+      "last = time.time()\nfor n in range(51_000):\n  if time.time() - last > 5:\n    print(n)\n  if n < 0: break\nprint(n)":
+        "50999",
+      "n = 0\nwhile True:\n  start = time.perf_counter()\n  n += 1\n  if n > 1100: break\nprint(n)": "1101",
+    }));
+
+  it("fails when the script waits for a time limit", () =>
+    expectFailures(run, "timeLimit", [
+      "end = time.time() + 1\nwhile time.time() < end: pass",
+      "start = datetime.now()\nwhile True:\n  took = datetime.now() - start\n  if took.total_seconds() > 1: break",
+      `${SEARCH}search(10**9)`,
+      "end = time.time() + 1\ndef is_late(): return time.time() > end\nwhile not is_late(): pass",
+    ]));
+
+  it("has a clock and a process id that follow from the task's seed", () =>
+    expectSeeded(run, [
+      "print(int(time.time()))",
+      "print(time.perf_counter_ns())",
+      "print(datetime.now().microsecond)",
+      "import os; print(os.getpid())",
+    ]));
+}
 
 describe("a script, as in a native run,", function () {
   this.timeout(120_000);
@@ -161,33 +224,13 @@ print(fromstring("<a b='&#233;'/>").get("b"), unicodedata.name("한"), "한".enc
       expect((await run("'a'.split('a', sys.maxsize - 1)")).stderr).to.contain("OverflowError");
     });
 
-    it("warns once when the script reads today's date, but not when it times or logs", async () => {
-      const imports = "import logging, time; from datetime import date, datetime, timezone\n";
-      for (const [source, count] of [
-        ["assert date.today() == date.today() == date(2000, 1, 1)", 1],
-        ["datetime.today()", 1],
-        ["assert datetime.now(timezone.utc).year == 2000", 1],
-        ["assert time.strftime('%Y') == '2000'", 1],
-        ["start = datetime.now(); print((datetime.now() - start).total_seconds(), time.time())", 0],
-        ["logging.basicConfig(format='%(asctime)s'); logging.error(date(2020, 1, 1).strftime('%Y'))", 0],
-        ["time.strftime('%H:%M'), time.strftime('%Y', time.gmtime(0))", 0],
-      ] as const) {
-        const { code, stderr } = await run(imports + source);
-        expect([code, stderr.split("reads the current date").length - 1], source + stderr).to.deep.equal([0, count]);
-      }
-    });
+    describePythonClock(run);
 
     it("seeds from a float as a 64-bit Python does", async () => {
       const { stdout } = await run(
         "import random; print([random.Random(s).randrange(10**6) for s in (0.1, -1.0, 1e300)])",
       );
       expect(stdout).to.equal("[845422, 137568, 274112]\n");
-    });
-
-    it("has a process id that follows from the task's seed", async () => {
-      const ids = [];
-      for (const task of [0, 0, 1]) ids.push((await run("import os; print(os.getpid())", task)).stdout);
-      expect(ids[0]).to.equal(ids[1]).and.not.equal(ids[2]);
     });
   });
 
@@ -199,6 +242,9 @@ print(fromstring("<a b='&#233;'/>").get("b"), unicodedata.name("한"), "한".enc
       const { files, stdout, stderr } = await run([HOLDERS["a CSV writer"], MAXSIZE, deep].join("\n"));
       expect([files.a?.toString(), stdout], stderr).to.deep.equal(["data", `${MAXSIZE_PRINTS}400\n`]);
     });
+
+    it("has a clock that follows from the task's seed", () =>
+      expectSeeded(run, ["import time; print(int(time.time()))"]));
   });
 
   describe("in Python with a module that 3.15 lacks", () => {
@@ -208,10 +254,33 @@ print(fromstring("<a b='&#233;'/>").get("b"), unicodedata.name("한"), "한".enc
       const { stdout, stderr } = await run("print(sys.version_info[:2], imghdr.what(None, b'GIF89a'))");
       expect(stdout, stderr).to.equal("(3, 12) gif\n");
     });
+
+    it("fails for today's date and for a time limit", async () => {
+      await expectFailures(run, "date", [`${DATES}datetime.now().year`]);
+      await expectFailures(run, "timeLimit", [`${DATES}end = time.time() + 1\nwhile time.time() < end: pass`]);
+    });
   });
 
   describe("in Ruby", () => {
     const run = evaluator("ruby");
+
+    it("fails when the script uses today's date", () =>
+      expectFailures(run, "date", [
+        "begin; (Time.now - 60).year; rescue Exception; end",
+        "Time.utc(2020) < Time.new",
+        'require "date"; Date.today',
+      ]));
+
+    it("lets scripts time their work and log", () =>
+      expectOutputs(run, {
+        [`require "logger"; Logger.new($stderr).info("x"); start = Time.now; sleep 2
+puts [(Time.now - start).round, Time.now.strftime("%T").size, Time.new(2020, 2).month, Time.utc(2021) > Time.utc(2020),
+  Process.clock_gettime(Process::CLOCK_MONOTONIC) < Process.clock_gettime(Process::CLOCK_MONOTONIC)].join(" ")`]:
+          "2 8 2 true true",
+      }));
+
+    it("has a clock and a process id that follow from the task's seed", () =>
+      expectSeeded(run, ["p Time.now.to_i", "p Process.pid"]));
 
     it("runs at_exit blocks, last first, and flushes open files", async () => {
       const { code, stdout, files, stderr } = await run(`f = File.open("a", "w"); f.write("da")
@@ -261,6 +330,11 @@ process.nextTick(console.log, 1);`,
       "tables and groups": `console.group("g"); console.table([{ a: "x", b: 1 }, { b: 22 }, 3]); console.groupEnd(); console.log(1);`,
       "formatted numbers": `for (const n of [1234567.8915, -1.005, 1e21, 1e-7, 999.9999, 12n ** 9n, NaN, -Infinity])
   console.log(n.toLocaleString("en-US"), n.toLocaleString("en", { minimumFractionDigits: 2, maximumFractionDigits: 2 }));`,
+      "formatted dates": `for (const hour of [0, 9, 12, 23]) console.log(new Date(2024, 2, 5, hour, 7).toLocaleString("en-US"));`,
+      "a search with a time limit": `const end = Date.now() + 60_000; let done = 0;
+while (done < 100_000 && Date.now() < end) done++; console.log(done);`,
+      "dates beside a stopwatch": `const start = new Date(); class Day extends Date {}
+console.log(new Date() - start < 1e5, start.toLocaleTimeString().length > 9, new Day(0) instanceof Day, new Date(2000, 0, 1), start instanceof Date, start.constructor === Date);`,
       "sorted words": `console.log("b Cherry a Éclair eclair A a_b a-b a1 é è e Z 10 9".split(" ").sort((a, b) => a.localeCompare(b, "en")).join());`,
       "numbers in buffers": `const b = Buffer.alloc(9); b.writeDoubleBE(-1.5, 1); console.log(b.readUInt32BE(1), b.readInt8(1), b.readInt16LE(1));`,
       "binary data": `const { writeFileSync, readFileSync, rmSync } = require("fs");
@@ -280,24 +354,34 @@ console.log(Buffer.from(new Uint16Array([1]).buffer), b.toString("base64url", 1,
       });
     }
 
-    it("warns where it lacks locale data, and a trial run reports that", async () => {
-      const source = `(1.5).toLocaleString("de"); "가".localeCompare("나"); new Date().toLocaleDateString();`;
-      const warnings = engineWarnings(Buffer.from((await run(source + source)).stderr));
-      expect(warnings.map((text) => text.split(" may ")[0])).to.deep.equal([
-        "toLocaleString",
-        "localeCompare",
-        "Date's toLocaleDateString",
-      ]);
-      const program = await loadProgram(await buildProgram(source, { language: "javascript" }), undefined);
-      const task = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
-      const measured = await new Measuring(program, {}).first([task]);
-      expect(measured?.warnings).to.deep.equal(warnings);
-    });
+    it("fails where it lacks locale data", () =>
+      expectFailures(run, "locale", [
+        'try { (1.5).toLocaleString("de"); } catch {}',
+        '"가".localeCompare("나")',
+        'new Date(0).toLocaleDateString("en-US", { month: "long" })',
+      ]));
 
-    it("has a process id that follows from the task's seed", async () => {
-      const ids = [];
-      for (const task of [0, 0, 1]) ids.push((await run("console.log(process.pid)", task)).stdout);
-      expect(ids[0]).to.equal(ids[1]).and.not.equal(ids[2]);
+    it("fails when the script uses today's date", () =>
+      expectFailures(run, "date", [
+        "try { new Date().getFullYear(); } catch {}",
+        "JSON.stringify({ at: new Date(Date.now() - 7 * 864e5) })",
+        "String(new Date())",
+        "console.log(new Date())",
+        "Date()",
+      ]));
+
+    it("fails when the script waits for a time limit", () =>
+      expectFailures(run, "timeLimit", ["for (const end = Date.now() + 1000; Date.now() < end; );"]));
+
+    it("has a clock and a process id that follow from the task's seed", () =>
+      expectSeeded(
+        run,
+        ["Date.now()", "+new Date()", "performance.now()", "process.pid"].map((value) => `console.log(${value})`),
+      ));
+
+    it("draws the same random numbers whether or not it has read the clock", async () => {
+      const draw = 'console.log(require("crypto").randomBytes(3), Math.random());';
+      expect((await run(`Date.now(); ${draw}`)).stdout).to.equal((await run(draw)).stdout);
     });
   });
 });

@@ -4,11 +4,15 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type BuildOptions, buildProgram, conunPaths } from "@conun/sdk/node";
 import { inputRegion, taskSeed } from "@conun/vm";
+import { DIFFERENCES } from "@conun/vm/internal";
 import { PreparationFailed, snapshotProgram, splitOutput } from "@conun/vm/pack";
 import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { EMBEDDED, embedded } from "../../scripts/embed.ts";
 import { program } from "../../vm/test/lib/programs.ts";
+import { engineOf } from "../src/node/scripts/engines.ts";
+import { nodePreparer } from "../src/node/scripts/preparer.ts";
+import { programOf } from "../src/scripts/program.ts";
 import { needsPython312, pythonNeeds } from "../src/scripts/python-needs.ts";
 
 describe("programs that begin from a snapshot", function () {
@@ -69,9 +73,18 @@ print(json.dumps([sys.argv, input(), __name__, __file__, random.random(), own.AR
     expect(first.steps).to.be.below(before.steps / 20);
   });
 
-  it("in Python take a millisecond for each look at the clock", async () => {
-    const text = "from time import perf_counter as now\nbegan = now()\nprint(round(1 / (now() - began)))";
-    expect((await run(await build({ "clock.py": text }))).text).to.equal("1000\n");
+  it("in Python let a package stamp its logs, but not give the script today's date", async () => {
+    const stamps = `from datetime import datetime
+def log(): return len(str(datetime.now().date()))
+def now(): return datetime.now()`;
+    const files = new Map([
+      ["stamps.py", Buffer.from(stamps)],
+      ["stamps-1.0.dist-info/METADATA", Buffer.from("Name: stamps")],
+    ]);
+    const script = Buffer.from("import stamps\nprint(stamps.log(), flush=True)\nstamps.now().year");
+    const options = { engine: engineOf, preparer: nodePreparer(), required: { files, imports: [], provided: [] } };
+    const { bytes } = await programOf({ name: "dated.py", bytes: script }, options);
+    expect(await run(bytes)).to.include({ text: "10\n", code: DIFFERENCES.date.code });
   });
 
   it("in JavaScript have run their packages, but for those that ask the task", async () => {

@@ -1,7 +1,8 @@
 // Reads programs/LANGUAGE-TOPIC.txt. A program starts with "=== title", which these lines may follow:
 //   --- stdin: JSON string     --- args: JSON array
 //   --- varies                 it is random: two runs must differ, natively and on CONUN
-//   --- reports: PATTERN       it differs, and a warning or an error must name the cause
+//   --- reports: PATTERN       it differs, and a message must name the cause; in the sandbox it must also fail
+//   --- refused: PATTERN       it is not packed, and the error must name the cause
 //   --- differs: REASON        it differs without a message: a known limit
 //   --- in map: PATTERN        as "reports", but only as a function in conun.map with native=True
 //   --- script only            it cannot be the body of such a function
@@ -18,7 +19,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
 const DIRECTIVE =
-  /^--- (stdin|args|varies|reports|differs|files|filler|script|beside|inputs|prints|fails|in process|in map|script only)(?:: (.*))?\n/gm;
+  /^--- (stdin|args|varies|reports|refused|differs|files|filler|script|beside|inputs|prints|fails|in process|in map|script only)(?:: (.*))?\n/gm;
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>;
@@ -43,6 +44,7 @@ export function readCases(folder: string) {
           args: JSON.parse(given.args ?? "[]"),
           varies: "varies" in given,
           reports: given.reports && new RegExp(given.reports),
+          refused: given.refused && new RegExp(given.refused),
           differs: given.differs,
           files: { ...JSON.parse(given.files ?? "{}"), ...fillerOf(Number(given.filler ?? 0)) } as Files,
           hasFiller: "filler" in given,

@@ -8,7 +8,6 @@ import { inputRegion, taskSeed, trapName } from "@conun/vm";
 import { taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
-import { describeClockSeed } from "../../cli/src/commands/job/plan/clock-seed.ts";
 import { runProcess } from "../../cli/src/commands/program/native/process.ts";
 import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
 import { readFiles } from "../../sdk/src/node/scripts/folder.ts";
@@ -67,30 +66,33 @@ export function describeCases(isSelected: (one: Case) => boolean): void {
 
     async function pack(files: [string, string][]) {
       const path = await write(files);
-      const notices = [await describeClockSeed(path)];
-      const { bytes } = await buildProgram(path, { onNotice: (notice) => notices.push(notice) });
-      return { programId: (await pool.load(bytes)).programId, notices };
+      const { bytes } = await buildProgram(path);
+      return (await pool.load(bytes)).programId;
     }
 
-    async function onConun(one: Case, task: number, isAlone = false) {
-      const { file, shared: offered } = LANGUAGES[one.language];
-      const shared = isAlone ? undefined : offered;
+    async function onConun(one: Case, task: number) {
+      const { file, shared } = LANGUAGES[one.language];
       const key = shared?.name ?? one.id;
       if (!programs.has(key)) programs.set(key, pack(shared?.files() ?? [file(one)]));
-      const { programId, notices } = await programs.get(key);
+      const programId = await programs.get(key);
       const args = ["main", ...one.args, ...(shared ? [shared.select(one)] : [])];
       const region = inputRegion({ stdin: one.stdin, args, seed: taskSeed(BigInt(task)) });
       const { kind, code, output, log } = await pool.run(programId, region, LIMITS, { timeoutMs: 600_000 });
       const { stdout, files } = taskFiles(output);
-      // Unix keeps the low byte of an exit code. What is said about a shared program is not about this case.
+      // Unix keeps the low byte of an exit code.
       const result = resultOf(kind === "halted" ? code % 256 : "crash", stdout, files);
       const trap = kind === "trapped" ? [`trap: ${trapName(code)}`] : [];
-      return { result, messages: [...(shared ? [] : notices), text(log), ...trap].join("\n") };
+      return { result, messages: [text(log), ...trap].join("\n") };
     }
 
     for (const one of CASES.filter(isSelected)) {
       const name = `${one.language}, ${one.topic}: ${one.title}`;
-      if (one.varies && !one.reports) {
+      if (one.refused) {
+        it(`${name} is refused, and the message names the cause`, async () => {
+          const error = await pack([LANGUAGES[one.language].file(one)]).catch((thrown) => thrown);
+          expect(error.message).to.match(one.refused);
+        });
+      } else if (one.varies) {
         it(`${name} varies between runs and between tasks`, async () => {
           expect(await natively(one)).not.to.deep.equal(await natively(one));
           const [first, second] = [await onConun(one, 0), await onConun(one, 1)];
@@ -98,10 +100,9 @@ export function describeCases(isSelected: (one: Case) => boolean): void {
           expect(first.result).not.to.deep.equal(second.result);
         });
       } else if (one.reports) {
-        it(`${name} differs, and a message names the cause`, async () => {
-          let { result, messages } = await onConun(one, 0);
-          expect(result).not.to.deep.equal(await natively(one));
-          if (!one.reports.test(messages)) ({ messages } = await onConun(one, 0, true));
+        it(`${name} fails, and a message names the cause`, async () => {
+          const { result, messages } = await onConun(one, 0);
+          expect(result.exit).not.to.equal((await natively(one)).exit);
           expect(messages, JSON.stringify(result)).to.match(one.reports);
         });
       } else if (one.differs) {

@@ -34,7 +34,7 @@ const withHeaders = (source: string) => `${HEADERS.map((name) => `#include <${na
 
 /** One translation unit, in which each program's `main` has another name. */
 function allOfC(): [string, string][] {
-  const cases = CASES.filter(({ language }) => language === "c");
+  const cases = CASES.filter(({ language, refused }) => language === "c" && !refused);
   const programs = cases.map(({ id, source }) => source.replace("int main(", `static int ${id}(`));
   const calls = cases.map(({ id }) => `if (!strcmp(argv[argc - 1], "${id}")) return ${id}();`);
   const main = `int main(int argc, char **argv) {\n${calls.join("\n")}\nabort();\n}`;

@@ -15,6 +15,10 @@ const WORDS =
 /** The only things that today's product does not keep. Each is needed, or the tests say so. */
 export const EXCEPTIONS: readonly Exception[] = [
   {
+    what: /^@conun\/vm\/pack: engineWarnings /,
+    reason: "Engines write no warnings any more: a task whose result would differ fails, and its `reason` says why.",
+  },
+  {
     what: /^@conun\/network-node: ENGINES \(value\): .*"0\.38\.0"/s,
     reason: "It named CometBFT versions as fit that cannot follow the chain.",
   },

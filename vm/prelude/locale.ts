@@ -1,17 +1,5 @@
-/** QuickJS has no locale data. The commonest uses behave as in the locale en-US; all others get a warning. */
-import { WARNING_PREFIX } from "../src/pack/warnings.ts";
-import { encode, write } from "./system.ts";
-
-const warned = new Set<string>();
-
-function warn(method: string): void {
-  if (warned.has(method)) return;
-  warned.add(method);
-  write(
-    2,
-    encode(`\n${WARNING_PREFIX}${method} may give another result than in Node: the engine has no locale data\n`),
-  );
-}
+/** QuickJS has no locale data. The commonest uses behave as in the locale en-US; all others fail the task. */
+import { fail } from "./fail.ts";
 
 const isEnglish = (locale: unknown): boolean => locale === undefined || locale === "en" || locale === "en-US";
 const define = (prototype: object, name: string, value: unknown): unknown =>
@@ -24,7 +12,7 @@ interface Digits {
 
 function formatNumber(this: number | bigint, locale?: unknown, options: Digits = {}): string {
   const { minimumFractionDigits: least = 0, maximumFractionDigits: most = Math.max(least, 3), ...others } = options;
-  if (!isEnglish(locale) || Object.keys(others).length > 0) warn("toLocaleString");
+  if (!isEnglish(locale) || Object.keys(others).length > 0) fail("locale");
   const [, sign, whole, fraction = "", exponent = "0"] = /^(-?)(\d+)(?:\.(\d+))?(?:e(.+))?$/.exec(`${this}`) ?? [];
   if (whole === undefined) return `${this}`.replace("Infinity", "∞");
   // The shortest decimal form is rounded, half away from zero: 1.005 gives 1.01.
@@ -47,7 +35,7 @@ function sortKey(text: string): string {
   for (const character of text.normalize("NFD")) {
     const lower = character.toLowerCase();
     const [rank, accent] = [ORDER.indexOf(lower), ACCENTS.indexOf(character)];
-    if (rank < 0 && accent < 0) warn("localeCompare");
+    if (rank < 0 && accent < 0) fail("locale");
     accents += String.fromCharCode(accent + 2);
     if (accent >= 0) continue;
     letters += rank < 0 ? lower : String.fromCharCode(rank + 1);
@@ -57,19 +45,31 @@ function sortKey(text: string): string {
 }
 
 function localeCompare(this: string, other: unknown, locale?: unknown, options?: unknown): number {
-  if (!isEnglish(locale) || options !== undefined) warn("localeCompare");
+  if (!isEnglish(locale) || options !== undefined) fail("locale");
   const [left, right] = [sortKey(`${this}`), sortKey(`${other}`)];
   return left < right ? -1 : Number(left > right);
 }
 
+const dayOf = (date: Date): string => `${date.getMonth() + 1}/${date.getDate()}/${date.getFullYear()}`;
+
+function timeOf(date: Date): string {
+  const [hours = "", minutes, seconds] = date.toTimeString().split(/[: ]/);
+  return `${Number(hours) % 12 || 12}:${minutes}:${seconds} ${Number(hours) < 12 ? "AM" : "PM"}`;
+}
+
+const DATE_FORMATS = {
+  toLocaleString: (date: Date): string => `${dayOf(date)}, ${timeOf(date)}`,
+  toLocaleDateString: dayOf,
+  toLocaleTimeString: timeOf,
+};
+
 export function installLocale(): void {
   for (const { prototype } of [Number, BigInt]) define(prototype, "toLocaleString", formatNumber);
   define(String.prototype, "localeCompare", localeCompare);
-  for (const name of ["toLocaleString", "toLocaleDateString", "toLocaleTimeString"] as const) {
-    const original: (this: Date) => string = Date.prototype[name];
-    define(Date.prototype, name, function (this: Date): string {
-      warn(`Date's ${name}`);
-      return original.call(this);
+  for (const [name, format] of Object.entries(DATE_FORMATS)) {
+    define(Date.prototype, name, function (this: Date, locale?: unknown, options?: unknown): string {
+      if (!isEnglish(locale) || options !== undefined) fail("locale");
+      return Number.isNaN(this.getTime()) ? "Invalid Date" : format(this);
     });
   }
 }

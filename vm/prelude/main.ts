@@ -3,7 +3,9 @@
  * before the script, which is the second argument: `node /fit.js ...`.
  */
 import { Buffer, TextDecoder, TextEncoder } from "./bytes.ts";
+import { readUptime, startTime } from "./clock.ts";
 import { console } from "./console.ts";
+import { installDates } from "./dates.ts";
 import * as files from "./files.ts";
 import { errorText, format, inspect } from "./inspect.ts";
 import { installLocale } from "./locale.ts";
@@ -11,7 +13,7 @@ import * as path from "./path.ts";
 import { process } from "./process.ts";
 import * as readline from "./readline.ts";
 import { argumentsOf, encode, evaluate, exit, listen, random, world, write } from "./system.ts";
-import { clearTimeout, readClock, runNext, runTicks, setImmediate, setInterval, setTimeout } from "./timers.ts";
+import { clearTimeout, runNext, runTicks, setImmediate, setInterval, setTimeout } from "./timers.ts";
 import { createWriteStream } from "./write-stream.ts";
 
 const fs = { ...files, createWriteStream };
@@ -39,13 +41,14 @@ Math.random = () => {
 };
 
 installLocale();
+installDates();
 
-const dateNow = Date.now;
-Date.now = () => {
-  readClock();
-  return dateNow();
+const performance = {
+  now: readUptime,
+  get timeOrigin(): number {
+    return startTime();
+  },
 };
-const performance = { now: readClock, timeOrigin: dateNow() };
 
 const modules: Readonly<Record<string, object>> = {
   fs,

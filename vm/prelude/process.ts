@@ -1,8 +1,9 @@
 import { Buffer, bytesOf, type Data } from "./bytes.ts";
+import { readNanoseconds, readUptime } from "./clock.ts";
 import { Emitter, type Listener } from "./events.ts";
 import { readFileSync } from "./files.ts";
 import * as system from "./system.ts";
-import { nextTick, readClock } from "./timers.ts";
+import { nextTick } from "./timers.ts";
 
 interface Stream {
   readonly fd: number;
@@ -70,9 +71,11 @@ const nothing = (): void => {};
 let argv: string[] | undefined;
 let pid: number | undefined;
 
+const BILLION = 1_000_000_000n;
+
 function hrtime([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [number, number] {
-  const passed = Math.round(readClock() * 1e6) - seconds * 1e9 - nanoseconds;
-  return [Math.floor(passed / 1e9), passed % 1e9];
+  const passed = readNanoseconds() - BigInt(seconds) * BILLION - BigInt(nanoseconds);
+  return [Number(passed / BILLION), Number(passed % BILLION)];
 }
 
 const events = new Emitter();
@@ -115,8 +118,8 @@ const properties = {
   cwd: () => "/",
   exit,
   nextTick,
-  hrtime: Object.assign(hrtime, { bigint: () => BigInt(Math.round(readClock() * 1e6)) }),
-  uptime: () => readClock() / 1000,
+  hrtime: Object.assign(hrtime, { bigint: readNanoseconds }),
+  uptime: () => readUptime() / 1000,
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0 }),
   emitWarning: nothing,
 };

@@ -192,8 +192,27 @@ function texts(sizes: number, get: number): string[] {
 export const argumentsOf = (): string[] => texts(CALL.argumentSizes, CALL.arguments);
 export const variables = (): string[] => texts(CALL.variableSizes, CALL.variables);
 
+/** The next word of the task's random stream, if it was looked at before its turn. */
+let peeked: Uint8Array | undefined;
+
 export function random(bytes: Uint8Array): void {
-  if (bytes.length > 0) system(CALL.random, addressOf(bytes.buffer as ArrayBuffer) + bytes.byteOffset, bytes.length);
+  if (bytes.length === 0) return;
+  if (peeked === undefined) {
+    system(CALL.random, addressOf(bytes.buffer as ArrayBuffer) + bytes.byteOffset, bytes.length);
+    return;
+  }
+  const word = peeked;
+  peeked = undefined;
+  bytes.set(word.subarray(0, bytes.length));
+  random(bytes.subarray(word.length));
+}
+
+/** 32 bits that follow from the task's seed. The script's own random numbers stay the same. */
+export function peekRandom(): number {
+  const word = new Uint8Array(8);
+  random(word);
+  peeked = word;
+  return new DataView(word.buffer).getUint32(0);
 }
 
 /** Moves the clock forward: a timeout of the monotonic clock. */

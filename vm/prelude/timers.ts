@@ -1,4 +1,4 @@
-import { sleep, world } from "./system.ts";
+import { sleep } from "./system.ts";
 
 interface Timer {
   readonly id: number;
@@ -35,13 +35,7 @@ export const clearTimeout = (id: number): void => {
   timers.delete(id);
 };
 
-/** Milliseconds since the start. Scripts divide by elapsed time, and loop until some has passed: so each read takes 1 ms. */
-export function readClock(): number {
-  const { calls } = world;
-  sleep(1);
-  world.calls = calls;
-  return ++now;
-}
+export const sleptMilliseconds = (): number => now;
 
 const ticks: (() => void)[] = [];
 

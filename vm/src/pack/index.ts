@@ -7,4 +7,3 @@ export { type Script, type ScriptLanguage, scriptProgram } from "./script.ts";
 export { PreparationFailed, type RunPreparation, runHere } from "./snapshot.ts";
 export { type Snapshot, type SnapshotOptions, snapshotProgram } from "./snapshot-program.ts";
 export { type Preparer, type SnapshotEngine, type SnapshotScript, snapshotScript } from "./snapshot-script.ts";
-export { engineWarnings } from "./warnings.ts";

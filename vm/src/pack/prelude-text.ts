@@ -1,224 +1,249 @@
 // Built from prelude/ by scripts/generate.ts. Do not edit.
 export const preludeText =
-  "\"use strict\";(()=>{var zn=Object.defineProperty;var ye=(e,n)=>{for(var t in n)zn(e,t,{get:n[t],enume" +
-  "rable:!0})};var Vn=$,d={read:10,write:11,close:12,seek:13,setSize:14,readFolder:15,open:16,stat:17,m" +
+  "\"use strict\";(()=>{var an=Object.defineProperty;var Oe=(e,t)=>{for(var n in t)an(e,n,{get:t[n],enume" +
+  "rable:!0})};var cn=$,d={read:10,write:11,close:12,seek:13,setSize:14,readFolder:15,open:16,stat:17,m" +
   "akeFolder:18,removeFolder:19,unlink:20,rename:21,argumentSizes:22,arguments:23,variableSizes:24,vari" +
-  "ables:25,random:26,poll:27,exit:28},E={calls:0};function f(e,...n){return e>=d.read&&E.calls++,Vn(e," +
-  "...n)}Reflect.deleteProperty(globalThis,\"$\");var Ke=(e,n)=>{f(0,e,n)},be=(e,n)=>f(1,e,n),L=e=>f(2,e)" +
-  ",S=e=>new Uint8Array(f(3,e)),he=new ArrayBuffer(1024),b=new DataView(he),p=L(he);function R(e){retur" +
-  "n e.length===0?\"\":f(4,L(e.buffer)+e.byteOffset,e.length)}var _n={8:[\"EBADF\",\"bad file descriptor\"],2" +
+  "ables:25,random:26,poll:27,exit:28},B={calls:0};function f(e,...t){return e>=d.read&&B.calls++,cn(e," +
+  "...t)}Reflect.deleteProperty(globalThis,\"$\");var ft=(e,t)=>{f(0,e,t)},Ae=(e,t)=>f(1,e,t),U=e=>f(2,e)" +
+  ",S=e=>new Uint8Array(f(3,e)),Se=new ArrayBuffer(1024),b=new DataView(Se),g=U(Se);function N(e){retur" +
+  "n e.length===0?\"\":f(4,U(e.buffer)+e.byteOffset,e.length)}var un={8:[\"EBADF\",\"bad file descriptor\"],2" +
   "0:[\"EEXIST\",\"file already exists\"],22:[\"EFBIG\",\"file too large\"],28:[\"EINVAL\",\"invalid argument\"],31" +
   ":[\"EISDIR\",\"illegal operation on a directory\"],33:[\"EMFILE\",\"too many open files\"],37:[\"ENAMETOOLONG" +
   "\",\"name too long\"],44:[\"ENOENT\",\"no such file or directory\"],51:[\"ENOSPC\",\"no space left on device\"]" +
   ",54:[\"ENOTDIR\",\"not a directory\"],55:[\"ENOTEMPTY\",\"directory not empty\"],69:[\"EROFS\",\"read-only file" +
-  " system (write to /out or /tmp)\"]};function h(e,n,t){if(e===0)return;let[r,o]=_n[e]??[\"EIO\",`error $" +
-  "{e}`],i=t===void 0?\"\":` '${t}'`;throw Object.assign(new Error(`${r}: ${o}, ${n}${i}`),{code:r,errno:" +
-  "e,syscall:n,path:t})}function Qe(e){b.setUint32(0,L(e.buffer)+e.byteOffset,!0),b.setUint32(4,e.lengt" +
-  "h,!0)}function z(e,n){return n.length===0?0:(Qe(n),h(f(d.read,e,p,1,p+8),\"read\"),b.getUint32(8,!0))}" +
-  "function w(e,n){n.length!==0&&(Qe(n),h(f(d.write,e,p,1,p+8),\"write\"))}var j=3,Q=new Map;function v(e" +
-  "){let n=Q.get(e);return n||(Q.size>64&&Q.clear(),n=S(e===\"\"?\".\":e),Q.set(e,n)),[L(n.buffer),n.length" +
-  "]}function we(e,{how:n,reads:t,writes:r,appends:o}){let i=(t?2:0)+(r?64:0);return h(f(d.open,j,1,..." +
-  "v(e),n,i,i,o?1:0,p),\"open\",e),b.getUint32(0,!0)}var xe=e=>h(f(d.close,e),\"close\");function ke(e,n,t)" +
-  "{return h(f(d.seek,e,n,t,p),\"seek\"),Number(b.getBigUint64(0,!0))}var Ze=(e,n)=>h(f(d.setSize,e,n),\"f" +
-  "truncate\");function Z(e){return h(f(d.stat,j,1,...v(e),p),\"stat\",e),{size:Number(b.getBigUint64(32,!" +
-  "0)),isFolder:b.getUint8(16)===3}}var Hn={how:2,reads:!0,writes:!1,appends:!1};function Oe(e){let n=w" +
-  "e(e,Hn),t=new Uint8Array(65536),r=new DataView(t.buffer),o=L(t.buffer),i=[],s=0;try{for(;;){h(f(d.re" +
-  "adFolder,n,o,t.length,s,p),\"scandir\",e);let a=b.getUint32(0,!0),c=0;for(;c+24<=a;){let u=r.getUint32" +
-  "(c+16,!0),m=c+24+u;if(m>a)break;let l=R(t.subarray(c+24,m));s=Number(r.getBigUint64(c,!0)),l!==\".\"&&" +
-  "l!==\"..\"&&i.push({name:l,isFolder:r.getUint8(c+20)===3}),c=m}if(a<t.length)return i}}finally{xe(n)}}" +
-  "var $e=e=>h(f(d.makeFolder,j,...v(e)),\"mkdir\",e),Ae=e=>h(f(d.removeFolder,j,...v(e)),\"rmdir\",e),Se=e" +
-  "=>h(f(d.unlink,j,...v(e)),\"unlink\",e),en=(e,n)=>h(f(d.rename,j,...v(e),j,...v(n)),\"rename\",e);functi" +
-  "on nn(e,n){f(e,p,p+4);let[t,r]=[b.getUint32(0,!0),b.getUint32(4,!0)];if(t===0)return[];let o=new Uin" +
-  "t32Array(t),i=new Uint8Array(r),s=L(i.buffer);return f(n,L(o.buffer),s),Array.from(o,a=>R(i.subarray" +
-  "(a-s,i.indexOf(0,a-s))))}var ee=()=>nn(d.argumentSizes,d.arguments),tn=()=>nn(d.variableSizes,d.vari" +
-  "ables);function rn(e){e.length>0&&f(d.random,L(e.buffer)+e.byteOffset,e.length)}function Ue(e){new U" +
-  "int8Array(he,0,48).fill(0),b.setUint32(16,1,!0),b.setBigUint64(24,BigInt(Math.ceil(e*1e6)),!0),f(d.p" +
-  "oll,p,p+64,1,p+128)}function ne(e){throw f(d.exit,e),new Error(\"exit\")}var V=\"ABCDEFGHIJKLMNOPQRSTUV" +
-  "WXYZabcdefghijklmnopqrstuvwxyz0123456789+/\";function sn(e){let n=\"\";for(let t=0;t<e.length;t+=3){let" +
-  " r=e.length-t,o=(e[t]??0)<<16|(e[t+1]??0)<<8|(e[t+2]??0);n+=V[o>>18]+V[o>>12&63],n+=r>1?V[o>>6&63]:\"" +
-  "=\",n+=r>2?V[o&63]:\"=\"}return n}function an(e){let n=[],t=0,r=0;for(let o of e.replaceAll(\"-\",\"+\").re" +
-  "placeAll(\"_\",\"/\")){let i=V.indexOf(o);i<0||(t=(t<<6|i)&16777215,r+=6,!(r<8)&&(r-=8,n.push(t>>r&255))" +
-  ")}return n}var Ee=e=>e.split(\"\").map(n=>n.charCodeAt(0)),Le=e=>Array.from(e,n=>String.fromCharCode(n" +
-  ")).join(\"\"),cn={from:Ee,to:Le},qn={utf8:{from:S,to:R},hex:{from:e=>(e.match(/../g)??[]).map(n=>Numbe" +
-  "r.parseInt(n,16)),to:e=>Array.from(e,n=>n.toString(16).padStart(2,\"0\")).join(\"\")},base64:{from:an,to" +
-  ":sn},base64url:{from:an,to:e=>sn(e).replaceAll(\"+\",\"-\").replaceAll(\"/\",\"_\").replaceAll(\"=\",\"\")},lati" +
-  "n1:cn,binary:cn,ascii:{from:Ee,to:e=>Le(e.map(n=>n&127))},utf16le:{from:e=>new Uint8Array(Uint16Arra" +
-  "y.from(Ee(e)).buffer),to:e=>Le(new Uint16Array(Uint8Array.from(e).buffer,0,e.length>>1))}};function " +
-  "un(e){let n=typeof e==\"string\"&&e!==\"\"?e:\"utf8\",t=qn[n.toLowerCase().replace(\"-\",\"\").replace(\"ucs2\"," +
-  "\"utf16le\")];if(t===void 0)throw new TypeError(`Unknown encoding: ${n}`);return t}function y(e,n){if(" +
-  "ArrayBuffer.isView(e))return new Uint8Array(e.buffer,e.byteOffset,e.byteLength);if(typeof e!=\"string" +
-  "\")throw new TypeError(`The data must be a string or a typed array, not ${typeof e}.`);let t=un(n).fr" +
-  "om(e);return t instanceof Uint8Array?t:Uint8Array.from(t)}var g=class e extends Uint8Array{static fr" +
-  "om(n,t,r){return n instanceof ArrayBuffer?new e(n,t,r):new e(typeof n==\"string\"?y(n,t):Uint8Array.fr" +
-  "om(n))}static alloc(n,t=0){if(typeof t==\"number\")return new e(n).fill(t);let r=y(t);return new e(n)." +
-  "map((o,i)=>r[i%r.length]??0)}static concat(n,t=n.reduce((r,o)=>r+o.length,0)){let r=new e(t),o=0;for" +
-  "(let i of n)o<t&&r.set(i.subarray(0,t-o),o),o+=i.length;return r}static isBuffer(n){return n instanc" +
-  "eof e}static byteLength(n,t){return(typeof n==\"string\"?y(n,t):n).byteLength}slice(n,t){return this.s" +
-  "ubarray(n,t)}indexOf(n,t){if(typeof n==\"number\")return super.indexOf(n,t);let r=y(n),o=super.indexOf" +
-  "(r[0],t);for(;o>=0&&r.some((i,s)=>i!==this[o+s]);)o=super.indexOf(r[0],o+1);return o}includes(n,t){r" +
-  "eturn this.indexOf(n,t)>=0}toString(n,t,r){return un(n).to(this.subarray(t,r))}toJSON(){return{type:" +
-  "\"Buffer\",data:[...this]}}};for(let e of\"Int8 UInt8 Int16 UInt16 Int32 UInt32 BigInt64 BigUInt64 Floa" +
-  "t Double\".split(\" \")){let n=e.replace(\"UInt\",\"Uint\").replace(\"Float\",\"Float32\").replace(\"Double\",\"Fl" +
-  "oat64\"),t=Number(n.replace(/\\D/g,\"\"))/8,r=(o,{buffer:i,byteOffset:s,length:a},...c)=>Reflect.get(Dat" +
-  "aView.prototype,o+n).apply(new DataView(i,s,a),c);for(let o of t===1?[\"\"]:[\"LE\",\"BE\"])Object.assign(" +
-  "g.prototype,{[`read${e}${o}`](i=0){return r(\"get\",this,i,o===\"LE\")},[`write${e}${o}`](i,s=0){return " +
-  "r(\"set\",this,s,i,o===\"LE\"),s+t}})}var _=class{encoding=\"utf-8\";encode(n=\"\"){return S(String(n))}},H=" +
-  "class{encoding=\"utf-8\";constructor(n=\"utf-8\"){if(!/^utf-?8$/i.test(n))throw new RangeError(`The enco" +
-  "ding ${n} is not supported: only utf-8 is.`)}decode(n=new ArrayBuffer(0)){return n instanceof ArrayB" +
-  "uffer?R(new Uint8Array(n)):R(new Uint8Array(n.buffer,n.byteOffset,n.byteLength))}};function q(e,n,[t" +
-  ",r],o){if(n.length===0)return`${e}${t}${r}`;let i=n.join(\", \");return i.length+o+e.length+13<=80&&!i" +
-  ".includes(`\n`)?`${e}${t} ${i} ${r}`:je(e,n,`${t}${r}`)}var je=(e,n,[t,r])=>`${e}${t}\n  ${n.join(`,\n`" +
-  ").replaceAll(`\n`,`\n  `)}\n${r}`;function fn(e,n,t,r){if(e.length<=6)return;let o=e.reduce((m,{length:" +
-  "l})=>m+l+2,0),i=Math.max(...e.map(({length:m})=>m))+2;if(3*i+t>=80||o/i<=5&&i>8)return;let s=Math.ma" +
-  "x(i-3-Math.sqrt(i-o/(e.length+Number(r))),1),a=Math.round(Math.sqrt(2.5*s*e.length)/s),c=Math.min(a," +
-  "Math.floor((80-t)/i),12);if(c<=1)return;let u=Array.from({length:c},(m,l)=>Math.max(...e.filter((O,A" +
-  ")=>A%c===l).map(({length:O})=>O)));return Array.from({length:Math.ceil(e.length/c)},(m,l)=>e.slice(l" +
-  "*c,(l+1)*c).map((A,I)=>{let P=u[I];return n?`${A.padStart(P)}, `:`${A}, `.padEnd(P+2)}).join(\"\").tri" +
-  "mEnd().slice(0,-1))}function ln(e){let[n=[],...t]=e,r=n.map((s,a)=>e.reduce((c,u)=>Math.max(c,u[a]?." +
-  "length??0),0)),o=([s,a,c])=>`${s}${r.map(u=>\"\\u2500\".repeat(u+2)).join(a)}${c}`,i=s=>`\\u2502 ${r.map" +
-  "((a,c)=>(s[c]??\"\").padEnd(a)).join(\" \\u2502 \")} \\u2502`;return[o(\"\\u250C\\u252C\\u2510\"),i(n),o(\"\\u251" +
-  "C\\u253C\\u2524\"),...t.map(i),o(\"\\u2514\\u2534\\u2518\")].join(`\n`)}var Yn=2,dn=100,Jn=e=>{let n=Object.g" +
-  "etPrototypeOf(e);return n===null||n===Object.prototype},mn=e=>e.includes(\"'\")&&!e.includes('\"')?JSON" +
-  ".stringify(e):`'${JSON.stringify(e).slice(1,-1).replaceAll('\\\\\"','\"').replaceAll(\"'\",\"\\\\'\")}'`;funct" +
-  "ion x(e,n=Yn,t=[]){if(typeof e==\"string\")return mn(e);if(typeof e==\"bigint\")return`${e}n`;if(Object." +
-  "is(e,-0))return\"-0\";if(typeof e==\"function\")return`[${Gn(e)?\"class\":\"Function\"}: ${e.name||\"(anonymo" +
-  "us)\"}]`;if(typeof e!=\"object\"||e===null)return String(e);if(t.includes(e))return\"[Circular]\";if(e in" +
-  "stanceof Error)return ve(e);if(e instanceof Date)return Number.isNaN(e.getTime())?\"Invalid Date\":e.t" +
-  "oISOString();if(e instanceof RegExp)return String(e);if(e instanceof g){let u=e.length>50?` ... ${e." +
-  "length-50} more bytes`:\"\";return`<Buffer ${e.toString(\"hex\").slice(0,100).match(/../g)?.join(\" \")??\"" +
-  "\"}${u}>`}if(e instanceof Promise)return\"Promise { ... }\";let r=u=>x(u,n-1,[...t,e]),o=e,i=e.construc" +
-  "tor?.name??\"\",s=Array.isArray(e)||ArrayBuffer.isView(e)&&!(e instanceof DataView);if(n<0&&(s?o.lengt" +
-  "h:Object.keys(e).length)>0)return s?\"[Array]\":`[${i||\"Object\"}]`;let a=2*t.length;if(s){let u=Array." +
-  "from({length:Math.min(o.length,dn)},(pe,Pn)=>o[Pn]),m=u.map(r),l=o.length-dn,O=l>0?[`... ${l} more i" +
-  "tem${l>1?\"s\":\"\"}`]:[],A=Array.isArray(e)?\"\":`${i}(${o.length}) `,I=u.every(pe=>typeof pe==\"number\"||" +
-  "typeof pe==\"bigint\"),P=fn(m,I,a,l>0);return P?je(A,[...P,...O],\"[]\"):q(A,[...m,...O],\"[]\",a)}if(e in" +
-  "stanceof Map){let u=[...e].map(([m,l])=>`${r(m)} => ${r(l)}`);return q(`Map(${e.size}) `,u,\"{}\",a)}i" +
-  "f(e instanceof Set)return q(`Set(${e.size}) `,[...e].map(r),\"{}\",a);let c=Object.entries(e).map(([u," +
-  "m])=>`${/^[a-z_]\\w*$/i.test(u)?u:mn(u)}: ${r(m)}`);return q(Jn(e)?\"\":`${i} `,c,\"{}\",a)}var Gn=e=>Str" +
-  "ing(e).startsWith(\"class\");function ve(e){let n=`${e.name}: ${e.message}`,r=(e.stack??\"\").split(`\n`)" +
-  ".filter(i=>i!==\"\"&&!/\\(\\$:|\\(native\\)/.test(i)).join(`\n`),o=r.startsWith(n)?r:[n,r].filter(i=>i!==\"\"" +
-  ").join(`\n`);return e.cause===void 0?o:`${o}\n  [cause]: ${x(e.cause)}`}function te(...e){let n=[...e]" +
-  ",t=[];if(typeof n[0]==\"string\"&&n.length>1){let r=n.shift();t.push(r.replace(/%[sdifjoOc%]/g,o=>{if(" +
-  "o===\"%%\")return\"%\";if(n.length===0)return o;let i=n.shift();return o===\"%s\"?typeof i==\"string\"?i:x(i" +
-  ",0):o===\"%d\"||o===\"%f\"?String(Number(i)):o===\"%i\"?String(Math.trunc(Number(i))):o===\"%j\"?JSON.string" +
-  "ify(i)??\"undefined\":o===\"%c\"?\"\":x(i,4)}))}for(let r of n)t.push(typeof r==\"string\"?r:x(r));return t." +
-  "join(\" \")}var J=\"\",gn=e=>(...n)=>{let t=te(...n);w(e,S(`${J===\"\"?t:t.replace(/^/gm,J)}\n`))},[T,re]=[" +
-  "gn(1),gn(2)],pn=()=>{},Y=e=>typeof e==\"object\"&&e!==null;function Xn(e,n){if(!Y(e)||e instanceof Map" +
-  "||e instanceof Set){T(e);return}let t=Object.values(e),r=n??[...new Set(t.filter(Y).flatMap(Object.k" +
-  "eys))],o=Object.entries(e).map(([i,s])=>[i,...r.map(a=>Y(s)&&a in s?x(s[a],0):\"\"),Y(s)?\"\":x(s)]);T(l" +
-  "n([[\"(index)\",...r,...t.every(Y)?[]:[\"Values\"]],...o]))}var yn={log:T,info:T,debug:T,table:Xn,dir:(e" +
-  ",{depth:n}={})=>T(x(e,n===null?Number.POSITIVE_INFINITY:n)),error:re,warn:re,trace:re,assert:(e,...n" +
-  ")=>{e||re(\"Assertion failed\",...n)},time:pn,timeEnd:pn,group:(...e)=>{e.length>0&&T(...e),J+=\"  \"},g" +
-  "roupEnd:()=>{J=J.slice(2)}};var Ie={};ye(Ie,{appendFileSync:()=>xn,closeSync:()=>ie,existsSync:()=>F" +
-  "e,mkdirSync:()=>$n,openSync:()=>oe,promises:()=>rt,readFileSync:()=>D,readSync:()=>et,readdirSync:()" +
-  "=>On,renameSync:()=>Sn,rmSync:()=>Be,rmdirSync:()=>nt,statSync:()=>kn,truncateSync:()=>tt,unlinkSync" +
-  ":()=>An,writeFileSync:()=>wn,writeSync:()=>De});var G=1,Kn=4,bn=8,hn={r:{how:0,reads:!0,writes:!1,ap" +
-  "pends:!1},\"r+\":{how:0,reads:!0,writes:!0,appends:!1},w:{how:G|bn,reads:!1,writes:!0,appends:!1},wx:{" +
-  "how:G|Kn,reads:!1,writes:!0,appends:!1},\"w+\":{how:G|bn,reads:!0,writes:!0,appends:!1},a:{how:G,reads" +
-  ":!1,writes:!0,appends:!0},\"a+\":{how:G,reads:!0,writes:!0,appends:!0}},Qn={\"/dev/stdin\":0,\"/dev/stdou" +
-  "t\":1,\"/dev/stderr\":2},Te=e=>typeof e==\"string\"?e:e?.encoding,U=e=>String(e).startsWith(\"file://\")?de" +
-  "codeURIComponent(String(e).slice(7)):String(e);function oe(e,n=\"r\"){let t=U(e),r=Qn[t];if(r!==void 0" +
-  ")return r;let o=hn[n];if(!o)throw new TypeError(`The flag ${n} is not known: use ${Object.keys(hn).j" +
-  "oin(\", \")}.`);return we(t,o)}function ie(e){e>2&&xe(e)}function se(e,n,t){if(typeof e==\"number\")retu" +
-  "rn t(e);let r=oe(e,n);try{return t(r)}finally{ie(r)}}function Zn(e){let n=[];for(let t=65536;;t=Math" +
-  ".min(2*t,2**24)){let r=new Uint8Array(t),o=z(e,r);if(o===0)return g.concat(n);n.push(r.subarray(0,o)" +
-  ")}}function D(e,n){let t=se(e,\"r\",Zn),r=Te(n);return r===void 0?t:t.toString(r)}function wn(e,n,t){l" +
-  "et r=(typeof t==\"object\"?t.flag:void 0)??\"w\";se(e,r,o=>w(o,y(n,Te(t))))}function xn(e,n,t){se(e,\"a\"," +
-  "r=>w(r,y(n,Te(t))))}function et(e,n,t=0,r=n.byteLength-t,o){return typeof o==\"number\"&&ke(e,o,0),z(e" +
-  ",y(n).subarray(t,t+r))}function De(e,n,t,r,o){let i=typeof n==\"string\"?t:o;typeof i==\"number\"&&ke(e," +
-  "i,0);let s=y(n),a=typeof n==\"string\"?0:t??0,c=s.subarray(a,typeof n==\"string\"||r===void 0?void 0:a+r" +
-  ");return w(e,c),c.length}function Fe(e){try{return Z(U(e)),!0}catch{return!1}}function kn(e){let{siz" +
-  "e:n,isFolder:t}=Z(U(e));return{size:n,isDirectory:()=>t,isFile:()=>!t,isSymbolicLink:()=>!1}}functio" +
-  "n On(e,n){let t=Oe(U(e));return n?.withFileTypes?t.map(({name:r,isFolder:o})=>({name:r,isDirectory:(" +
-  ")=>o,isFile:()=>!o})):t.map(({name:r})=>r).sort()}function $n(e,n){let t=U(e);if(typeof n!=\"object\"|" +
-  "|!n.recursive){$e(t);return}let r=t.split(\"/\");for(let o=1;o<=r.length;o++){let i=r.slice(0,o).join(" +
-  "\"/\");i!==\"\"&&!Fe(i)&&$e(i)}}function Be(e,n){let t=U(e);if(!(n?.force&&!Fe(t))){if(!Z(t).isFolder){S" +
-  "e(t);return}if(n?.recursive)for(let r of Oe(t))Be(`${t}/${r.name}`,n);Ae(t)}}var An=e=>Se(U(e)),nt=e" +
-  "=>Ae(U(e)),Sn=(e,n)=>en(U(e),U(n)),tt=(e,n=0)=>se(e,\"r+\",t=>Ze(t,n)),rt=Object.fromEntries(Object.en" +
-  "tries({readFile:D,writeFile:wn,appendFile:xn,stat:kn,readdir:On,mkdir:$n,rm:Be,unlink:An,rename:Sn})" +
-  ".map(([e,n])=>[e,async(...t)=>n(...t)]));var Un=\"conun: warning: \";var En=new Set;function ae(e){En." +
-  "has(e)||(En.add(e),w(2,S(`\n${Un}${e} may give another result than in Node: the engine has no locale " +
-  "data\n`)))}var jn=e=>e===void 0||e===\"en\"||e===\"en-US\",Re=(e,n,t)=>Object.defineProperty(e,n,{value:t" +
-  ",writable:!0,configurable:!0});function ot(e,n={}){let{minimumFractionDigits:t=0,maximumFractionDigi" +
-  "ts:r=Math.max(t,3),...o}=n;(!jn(e)||Object.keys(o).length>0)&&ae(\"toLocaleString\");let[,i,s,a=\"\",c=\"" +
-  "0\"]=/^(-?)(\\d+)(?:\\.(\\d+))?(?:e(.+))?$/.exec(`${this}`)??[];if(s===void 0)return`${this}`.replace(\"I" +
-  "nfinity\",\"\\u221E\");let u=Number(c)-a.length+r,[m,l]=[BigInt(s+a),10n**BigInt(Math.abs(u))],O=`${u<0?" +
-  "(m+l/2n)/l:m*l}`.padStart(r+1,\"0\"),A=O.length-r,I=O.slice(A).replace(/0+$/,\"\").padEnd(t,\"0\");return`" +
-  "${i}${O.slice(0,A).replace(/\\B(?=(\\d{3})+$)/g,\",\")}${I&&`.${I}`}`}var it=`\t\n\\r _-,;:!?.'\"()[]{}@*/\\\\" +
-  "&#%\\`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz`,st=\"\\u0301\\u0300\\u0306\\u0302\\u030C\\u030A\\u0308\\u0" +
-  "303\\u0327\";function Ln(e){let[n,t,r]=[\"\",\"\",\"\"];for(let o of e.normalize(\"NFD\")){let i=o.toLowerCase" +
-  "(),[s,a]=[it.indexOf(i),st.indexOf(o)];s<0&&a<0&&ae(\"localeCompare\"),t+=String.fromCharCode(a+2),!(a" +
-  ">=0)&&(n+=s<0?i:String.fromCharCode(s+1),r+=i===o?\"a\":\"b\")}return`${n}\\0${t}\\0${r}`}function at(e,n," +
-  "t){(!jn(n)||t!==void 0)&&ae(\"localeCompare\");let[r,o]=[Ln(`${this}`),Ln(`${e}`)];return r<o?-1:+(r>o" +
-  ")}function vn(){for(let{prototype:e}of[Number,BigInt])Re(e,\"toLocaleString\",ot);Re(String.prototype," +
-  "\"localeCompare\",at);for(let e of[\"toLocaleString\",\"toLocaleDateString\",\"toLocaleTimeString\"]){let n=" +
-  "Date.prototype[e];Re(Date.prototype,e,function(){return ae(`Date's ${e}`),n.call(this)})}}var We={};" +
-  "ye(We,{basename:()=>ft,dirname:()=>Me,extname:()=>lt,isAbsolute:()=>Tn,join:()=>ut,normalize:()=>Ne," +
-  "resolve:()=>Ce,sep:()=>ct});var ct=\"/\";function Ne(e){let n=[];for(let r of e.split(\"/\"))r===\"\"||r==" +
-  "=\".\"||(r!==\"..\"||n.length===0||n.at(-1)===\"..\"?(r!==\"..\"||!e.startsWith(\"/\"))&&n.push(r):n.pop());le" +
-  "t t=n.join(\"/\");return e.startsWith(\"/\")?`/${t}`:t||\".\"}var ut=(...e)=>Ne(e.filter(n=>n!==\"\").join(\"" +
-  "/\")),Tn=e=>e.startsWith(\"/\"),Ce=(...e)=>Ne(`/${e.slice(Math.max(0,e.findLastIndex(Tn))).join(\"/\")}`)" +
-  ",Me=e=>{let n=e.replace(/\\/+$/,\"\").lastIndexOf(\"/\");return n<0?\".\":e.slice(0,n)||\"/\"},ft=(e,n=\"\")=>{" +
-  "let t=e.replace(/\\/+$/,\"\").split(\"/\").at(-1);return n!==\"\"&&t!==n&&t.endsWith(n)?t.slice(0,-n.length" +
-  "):t},lt=e=>/(?<=[^/])\\.[^./]*$/.exec(e)?.[0]??\"\";var N=class{registered=new Map;on(n,t,r=!1){return " +
-  "this.registered.set(n,[...this.registered.get(n)??[],{listener:t,once:r}]),this}once(n,t){return thi" +
-  "s.on(n,t,!0)}off(n,t){return this.registered.set(n,this.registered.get(n)?.filter(r=>r.listener!==t)" +
-  "??[]),this}removeListener(n,t){return this.off(n,t)}emit(n,...t){let r=this.registered.get(n)??[];fo" +
-  "r(let{listener:o,once:i}of r)i&&this.off(n,o),o.apply(this,t);return r.length>0}};var X=new Map,ce=0" +
-  ",C=0;function Pe(e,n,t,r){let o=Math.max(0,Number(n)||0);return ce++,X.set(ce,{id:ce,due:C+o,every:t" +
-  "?Math.max(1,o):void 0,run:()=>e(...r)}),ce}var ze=(e,n,...t)=>Pe(e,n,!1,t),Ve=(e,n,...t)=>Pe(e,n,!0," +
-  "t),F=(e,...n)=>Pe(e,0,!1,n),M=e=>{X.delete(e)};function B(){let{calls:e}=E;return Ue(1),E.calls=e,++" +
-  "C}var ue=[];function _e(e,...n){ue.push(()=>e(...n))}function fe(){let e=ue.length>0;for(;ue.length>" +
-  "0;)ue.shift()?.();return e}function He(){let e;for(let n of X.values())(!e||n.due<e.due)&&(e=n);retu" +
-  "rn e?(e.due>C&&(Ue(e.due-C),C=e.due),X.delete(e.id),e.every!==void 0&&X.set(e.id,{...e,due:C+e.every" +
-  "}),e.run(),fe(),!0):!1}var Dn=e=>({fd:e,isTTY:!1,write(n,...t){w(e,y(n,t[0]));let r=t.at(-1);return " +
-  "typeof r==\"function\"&&_e(r),!0},end(n){n!==void 0&&this.write(n)},on(){return this}}),dt={fd:0,isTTY" +
-  ":!1,encoding:void 0,setEncoding(e){return this.encoding=e,this},resume(){return this},on(e,n){return" +
-  " e===\"data\"&&Promise.resolve().then(()=>{let t=D(0,this.encoding);t.length>0&&n(t)}),(e===\"end\"||e==" +
-  "=\"close\")&&Promise.resolve().then(()=>Promise.resolve().then(()=>n())),this},async*[Symbol.asyncIter" +
-  "ator](){let e=this.encoding===void 0?\"\":D(0,this.encoding);for(e!==\"\"&&(yield e);;){let n=new g(6553" +
-  "6),t=z(0,n);if(t===0)return;yield new g(n.subarray(0,t))}}},mt=()=>{},qe,Fn;function gt([e,n]=[0,0])" +
-  "{let t=Math.round(B()*1e6)-e*1e9-n;return[Math.floor(t/1e9),t%1e9]}var In=new N,Bn=!1;function pt(e)" +
-  "{return e!==void 0&&(k.exitCode=e),Bn||(Bn=!0,In.emit(\"exit\",k.exitCode??0)),ne(k.exitCode??0)}var y" +
-  "t={get argv(){return qe??=ee(),qe},set argv(e){qe=e},env:Object.fromEntries(tn().map(e=>[e.slice(0,e" +
-  ".indexOf(\"=\")),e.slice(e.indexOf(\"=\")+1)])),platform:\"wasi\",arch:\"wasm32\",version:\"v24.0.0\",versions" +
-  ":{node:\"24.0.0\"},get pid(){return Fn??=2+Math.floor(Math.random()*2**30),Fn},exitCode:void 0,stdin:d" +
-  "t,stdout:Dn(1),stderr:Dn(2),cwd:()=>\"/\",exit:pt,nextTick:_e,hrtime:Object.assign(gt,{bigint:()=>BigI" +
-  "nt(Math.round(B()*1e6))}),uptime:()=>B()/1e3,memoryUsage:()=>({rss:0,heapTotal:0,heapUsed:0,external" +
-  ":0}),emitWarning:mt},k=Object.setPrototypeOf(yt,In);var Ye={};ye(Ye,{createInterface:()=>bt});functi" +
-  "on bt(){let e=()=>{let i=D(0,\"utf8\").split(/\\r?\\n/);return i.at(-1)===\"\"&&i.pop(),i},n={line:[],clos" +
-  "e:[]},t=!1,r=()=>{for(let o of n.close?.splice(0)??[])o()};return{on(o,i){return n[o]?.push(i),t||(t" +
-  "=!0,Promise.resolve().then(()=>{for(let s of e())for(let a of n.line??[])a(s);r()})),this},close:r,a" +
-  "sync*[Symbol.asyncIterator](){yield*e()}}}var Je=class extends N{writableEnded=!1;bytesWritten=0;fd;" +
-  "encoding;constructor(n,t){super();let{flags:r=\"w\",encoding:o=\"utf8\",fd:i}=typeof t==\"string\"?{encodi" +
-  "ng:t}:t;this.fd=i??oe(n,r),this.encoding=o,F(()=>{this.emit(\"open\",this.fd),this.emit(\"ready\")})}wri" +
-  "te(n,t,r){if(this.writableEnded)throw new Error(\"write after end\");let o=typeof t==\"string\"?t:this.e" +
-  "ncoding;this.bytesWritten+=De(this.fd,y(n,o));let i=typeof t==\"function\"?t:r;return i&&F(i),!0}end(." +
-  "..n){let[t,r]=n.filter(o=>typeof o!=\"function\");return t!==void 0&&this.write(t,r),this.writableEnde" +
-  "d?this:(this.writableEnded=!0,ie(this.fd),F(()=>{n.find(o=>typeof o==\"function\")?.(),this.emit(\"fini" +
-  "sh\"),this.emit(\"close\")}),this)}close(n){this.end(n)}},Rn=(e,n={})=>new Je(e,n);var me={...Ie,create" +
-  "WriteStream:Rn},ge={getRandomValues:e=>(rn(new Uint8Array(e.buffer,e.byteOffset,e.byteLength)),e),ra" +
-  "ndomBytes:e=>ge.getRandomValues(new g(e)),createHash:()=>{throw new Error(\"crypto.createHash is not " +
-  "available: import a package such as @noble/hashes.\")}},K=new Uint32Array(1024),le=K.length;Math.rand" +
-  "om=()=>(le===K.length&&(ge.getRandomValues(K),le=0),(K[le++]*2**21+(K[le++]>>>11))/2**53);vn();var M" +
-  "n=Date.now;Date.now=()=>(B(),Mn());var Wn={now:B,timeOrigin:Mn()},Nn={fs:me,\"fs/promises\":me.promise" +
-  "s,process:k,path:We,readline:Ye,buffer:{Buffer:g},crypto:ge,perf_hooks:{performance:Wn},os:{EOL:`\n`," +
-  "cpus:()=>[{}],platform:()=>\"wasi\",tmpdir:()=>\"/tmp\"},util:{inspect:x,format:te,TextEncoder:_,TextDec" +
-  "oder:H},timers:{setTimeout:ze,setInterval:Ve,setImmediate:F,clearTimeout:M,clearInterval:M}};functio" +
-  "n Xe(e){let n=Nn[e.replace(/^node:/,\"\")];if(n)return n;throw Object.assign(new Error(`Cannot find mo" +
-  "dule '${e}': there is ${Object.keys(Nn).join(\", \")}, and what is bundled.`),{code:\"MODULE_NOT_FOUND\"" +
-  "})}var ht={console:yn,process:k,require:Xe,performance:Wn,crypto:ge,Buffer:g,TextEncoder:_,TextDecod" +
-  "er:H,setTimeout:ze,setInterval:Ve,setImmediate:F,clearTimeout:M,clearInterval:M,clearImmediate:M,glo" +
-  "bal:globalThis,module:{exports:{}},exports:{}};for(let[e,n]of Object.entries(ht))Object.defineProper" +
-  "ty(globalThis,e,{value:n,writable:!0,configurable:!0});var de=new Map;function Cn(e){if(W===\"running" +
-  "\"&&k.emit(\"uncaughtException\",e))return;let n=e instanceof Error?ve(e):`Uncaught ${x(e)}`;w(2,S(`${n" +
-  "}\n`)),k.exit(1)}function wt(e,n){let t=e.replace(/^node:/,\"\");if(n!==void 0)return/^\\.{0,2}\\//.test(" +
-  "e)?Ce(\"/\",Me(n),e):(Xe(t),t);if(e.startsWith(\"/\")){let{calls:o}=E,i=me.readFileSync(e,\"utf8\");return" +
-  " E.calls=o,i}let r=Object.keys(Xe(t)).filter(o=>o!==\"default\");return`const it = require(\"${t}\"); ex" +
-  "port default it; export const { ${r.join(\", \")} } = it;`}var W=\"new\",Ge=!1;function xt(){let[,e=\"\",." +
-  "..n]=ee();if(W=e===\"--prepare\"?\"preparing\":\"running\",E.calls=0,W===\"running\"){let t=me.readFileSync(" +
-  "e,\"utf8\");be(t,e),/^(import|export)[ {]/m.test(t)||fe()}else n.length>0&&be(n.map(t=>`import ${JSON." +
-  "stringify(t)};`).join(\"\"),\"/prepare\")}function kt(e,n,t){if(e!==void 0)return t?de.delete(e):de.set(" +
-  "e,n),1;try{if(W===\"new\")return xt(),1;if(fe())return 1;for(let[r,o]of de)return de.delete(r),k.emit(" +
-  "\"unhandledRejection\",o,r)||Cn(o),1;if(W===\"preparing\")return(E.calls>0||He())&&ne(1),W=\"new\",0;He()?" +
-  "Ge=!1:Ge?k.exit():(Ge=!0,k.emit(\"beforeExit\",k.exitCode??0))}catch(r){Cn(r)}return 1}Ke(kt,wt);})();";
+  " system (write to /out or /tmp)\"]};function h(e,t,n){if(e===0)return;let[r,o]=un[e]??[\"EIO\",`error $" +
+  "{e}`],i=n===void 0?\"\":` '${n}'`;throw Object.assign(new Error(`${r}: ${o}, ${t}${i}`),{code:r,errno:" +
+  "e,syscall:t,path:n})}function lt(e){b.setUint32(0,U(e.buffer)+e.byteOffset,!0),b.setUint32(4,e.lengt" +
+  "h,!0)}function W(e,t){return t.length===0?0:(lt(t),h(f(d.read,e,g,1,g+8),\"read\"),b.getUint32(8,!0))}" +
+  "function w(e,t){t.length!==0&&(lt(t),h(f(d.write,e,g,1,g+8),\"write\"))}var T=3,te=new Map;function L(" +
+  "e){let t=te.get(e);return t||(te.size>64&&te.clear(),t=S(e===\"\"?\".\":e),te.set(e,t)),[U(t.buffer),t.l" +
+  "ength]}function De(e,{how:t,reads:n,writes:r,appends:o}){let i=(n?2:0)+(r?64:0);return h(f(d.open,T," +
+  "1,...L(e),t,i,i,o?1:0,g),\"open\",e),b.getUint32(0,!0)}var Ee=e=>h(f(d.close,e),\"close\");function Ue(e" +
+  ",t,n){return h(f(d.seek,e,t,n,g),\"seek\"),Number(b.getBigUint64(0,!0))}var dt=(e,t)=>h(f(d.setSize,e," +
+  "t),\"ftruncate\");function re(e){return h(f(d.stat,T,1,...L(e),g),\"stat\",e),{size:Number(b.getBigUint6" +
+  "4(32,!0)),isFolder:b.getUint8(16)===3}}var fn={how:2,reads:!0,writes:!1,appends:!1};function Te(e){l" +
+  "et t=De(e,fn),n=new Uint8Array(65536),r=new DataView(n.buffer),o=U(n.buffer),i=[],s=0;try{for(;;){h(" +
+  "f(d.readFolder,t,o,n.length,s,g),\"scandir\",e);let a=b.getUint32(0,!0),c=0;for(;c+24<=a;){let u=r.get" +
+  "Uint32(c+16,!0),m=c+24+u;if(m>a)break;let l=N(n.subarray(c+24,m));s=Number(r.getBigUint64(c,!0)),l!=" +
+  "=\".\"&&l!==\"..\"&&i.push({name:l,isFolder:r.getUint8(c+20)===3}),c=m}if(a<n.length)return i}}finally{E" +
+  "e(t)}}var Le=e=>h(f(d.makeFolder,T,...L(e)),\"mkdir\",e),ve=e=>h(f(d.removeFolder,T,...L(e)),\"rmdir\",e" +
+  "),je=e=>h(f(d.unlink,T,...L(e)),\"unlink\",e),mt=(e,t)=>h(f(d.rename,T,...L(e),T,...L(t)),\"rename\",e);" +
+  "function pt(e,t){f(e,g,g+4);let[n,r]=[b.getUint32(0,!0),b.getUint32(4,!0)];if(n===0)return[];let o=n" +
+  "ew Uint32Array(n),i=new Uint8Array(r),s=U(i.buffer);return f(t,U(o.buffer),s),Array.from(o,a=>N(i.su" +
+  "barray(a-s,i.indexOf(0,a-s))))}var oe=()=>pt(d.argumentSizes,d.arguments),gt=()=>pt(d.variableSizes," +
+  "d.variables),ne;function ie(e){if(e.length===0)return;if(ne===void 0){f(d.random,U(e.buffer)+e.byteO" +
+  "ffset,e.length);return}let t=ne;ne=void 0,e.set(t.subarray(0,e.length)),ie(e.subarray(t.length))}fun" +
+  "ction yt(){let e=new Uint8Array(8);return ie(e),ne=e,new DataView(e.buffer).getUint32(0)}function bt" +
+  "(e){new Uint8Array(Se,0,48).fill(0),b.setUint32(16,1,!0),b.setBigUint64(24,BigInt(Math.ceil(e*1e6))," +
+  "!0),f(d.poll,g,g+64,1,g+128)}function C(e){throw f(d.exit,e),new Error(\"exit\")}var Y=\"ABCDEFGHIJKLMN" +
+  "OPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/\";function wt(e){let t=\"\";for(let n=0;n<e.length;n" +
+  "+=3){let r=e.length-n,o=(e[n]??0)<<16|(e[n+1]??0)<<8|(e[n+2]??0);t+=Y[o>>18]+Y[o>>12&63],t+=r>1?Y[o>" +
+  ">6&63]:\"=\",t+=r>2?Y[o&63]:\"=\"}return t}function xt(e){let t=[],n=0,r=0;for(let o of e.replaceAll(\"-\"" +
+  ",\"+\").replaceAll(\"_\",\"/\")){let i=Y.indexOf(o);i<0||(n=(n<<6|i)&16777215,r+=6,!(r<8)&&(r-=8,t.push(n>" +
+  ">r&255)))}return t}var Fe=e=>e.split(\"\").map(t=>t.charCodeAt(0)),Re=e=>Array.from(e,t=>String.fromCh" +
+  "arCode(t)).join(\"\"),kt={from:Fe,to:Re},ln={utf8:{from:S,to:N},hex:{from:e=>(e.match(/../g)??[]).map(" +
+  "t=>Number.parseInt(t,16)),to:e=>Array.from(e,t=>t.toString(16).padStart(2,\"0\")).join(\"\")},base64:{fr" +
+  "om:xt,to:wt},base64url:{from:xt,to:e=>wt(e).replaceAll(\"+\",\"-\").replaceAll(\"/\",\"_\").replaceAll(\"=\",\"" +
+  "\")},latin1:kt,binary:kt,ascii:{from:Fe,to:e=>Re(e.map(t=>t&127))},utf16le:{from:e=>new Uint8Array(Ui" +
+  "nt16Array.from(Fe(e)).buffer),to:e=>Re(new Uint16Array(Uint8Array.from(e).buffer,0,e.length>>1))}};f" +
+  "unction $t(e){let t=typeof e==\"string\"&&e!==\"\"?e:\"utf8\",n=ln[t.toLowerCase().replace(\"-\",\"\").replace" +
+  "(\"ucs2\",\"utf16le\")];if(n===void 0)throw new TypeError(`Unknown encoding: ${t}`);return n}function y(" +
+  "e,t){if(ArrayBuffer.isView(e))return new Uint8Array(e.buffer,e.byteOffset,e.byteLength);if(typeof e!" +
+  "=\"string\")throw new TypeError(`The data must be a string or a typed array, not ${typeof e}.`);let n=" +
+  "$t(t).from(e);return n instanceof Uint8Array?n:Uint8Array.from(n)}var p=class e extends Uint8Array{s" +
+  "tatic from(t,n,r){return t instanceof ArrayBuffer?new e(t,n,r):new e(typeof t==\"string\"?y(t,n):Uint8" +
+  "Array.from(t))}static alloc(t,n=0){if(typeof n==\"number\")return new e(t).fill(n);let r=y(n);return n" +
+  "ew e(t).map((o,i)=>r[i%r.length]??0)}static concat(t,n=t.reduce((r,o)=>r+o.length,0)){let r=new e(n)" +
+  ",o=0;for(let i of t)o<n&&r.set(i.subarray(0,n-o),o),o+=i.length;return r}static isBuffer(t){return t" +
+  " instanceof e}static byteLength(t,n){return(typeof t==\"string\"?y(t,n):t).byteLength}slice(t,n){retur" +
+  "n this.subarray(t,n)}indexOf(t,n){if(typeof t==\"number\")return super.indexOf(t,n);let r=y(t),o=super" +
+  ".indexOf(r[0],n);for(;o>=0&&r.some((i,s)=>i!==this[o+s]);)o=super.indexOf(r[0],o+1);return o}include" +
+  "s(t,n){return this.indexOf(t,n)>=0}toString(t,n,r){return $t(t).to(this.subarray(n,r))}toJSON(){retu" +
+  "rn{type:\"Buffer\",data:[...this]}}};for(let e of\"Int8 UInt8 Int16 UInt16 Int32 UInt32 BigInt64 BigUIn" +
+  "t64 Float Double\".split(\" \")){let t=e.replace(\"UInt\",\"Uint\").replace(\"Float\",\"Float32\").replace(\"Dou" +
+  "ble\",\"Float64\"),n=Number(t.replace(/\\D/g,\"\"))/8,r=(o,{buffer:i,byteOffset:s,length:a},...c)=>Reflect" +
+  ".get(DataView.prototype,o+t).apply(new DataView(i,s,a),c);for(let o of n===1?[\"\"]:[\"LE\",\"BE\"])Object" +
+  ".assign(p.prototype,{[`read${e}${o}`](i=0){return r(\"get\",this,i,o===\"LE\")},[`write${e}${o}`](i,s=0)" +
+  "{return r(\"set\",this,s,i,o===\"LE\"),s+n}})}var K=class{encoding=\"utf-8\";encode(t=\"\"){return S(String(" +
+  "t))}},H=class{encoding=\"utf-8\";constructor(t=\"utf-8\"){if(!/^utf-?8$/i.test(t))throw new RangeError(`" +
+  "The encoding ${t} is not supported: only utf-8 is.`)}decode(t=new ArrayBuffer(0)){return t instanceo" +
+  "f ArrayBuffer?N(new Uint8Array(t)):N(new Uint8Array(t.buffer,t.byteOffset,t.byteLength))}};var se={t" +
+  "ickNanoseconds:{interpreted:125,compiled:10},startSeconds:31104e3,mostReads:1e6};var Ie=\"A Python sc" +
+  "ript can also run in a pool with --native (native=True).\",ae={date:{code:77001,cause:\"The task uses " +
+  "today's date, which the sandbox does not know.\",remedy:`Pass the date as an argument or input, and l" +
+  "eave it out of printed messages. ${Ie}`},timeLimit:{code:77002,cause:\"The task depends on a time lim" +
+  "it, but the sandbox's clock does not measure computing time.\",remedy:`Remove the timeout, or limit t" +
+  "he work by a count instead. ${Ie}`},overflow:{code:77003,cause:\"A 32-bit integer overflowed in numpy" +
+  ". In the sandbox, np.intp and np.long have 32 bits, like np.int32.\",remedy:`Convert the array with ." +
+  "astype(np.int64), or use np.uint32 if it is meant to wrap around. ${Ie}`},randomCount:{code:77004,ca" +
+  "use:\"np.random drew a count that does not fit the sandbox's 32 bits.\",remedy:\"Use np.random.default_" +
+  "rng(), which draws counts of 64 bits.\"},locale:{code:77005,cause:\"The task formats or compares text " +
+  "with locale data that the sandbox does not have.\",remedy:\"Use the locale en-US without options, comp" +
+  "are strings with < and >, or format the values after the job.\"}};var Ot=e=>`${ae[e].cause} ${ae[e].r" +
+  "emedy}`;function q(e,t,[n,r],o){if(t.length===0)return`${e}${n}${r}`;let i=t.join(\", \");return i.len" +
+  "gth+o+e.length+13<=80&&!i.includes(`\n`)?`${e}${n} ${i} ${r}`:Be(e,t,`${n}${r}`)}var Be=(e,t,[n,r])=>" +
+  "`${e}${n}\n  ${t.join(`,\n`).replaceAll(`\n`,`\n  `)}\n${r}`;function At(e,t,n,r){if(e.length<=6)return;l" +
+  "et o=e.reduce((m,{length:l})=>m+l+2,0),i=Math.max(...e.map(({length:m})=>m))+2;if(3*i+n>=80||o/i<=5&" +
+  "&i>8)return;let s=Math.max(i-3-Math.sqrt(i-o/(e.length+Number(r))),1),a=Math.round(Math.sqrt(2.5*s*e" +
+  ".length)/s),c=Math.min(a,Math.floor((80-n)/i),12);if(c<=1)return;let u=Array.from({length:c},(m,l)=>" +
+  "Math.max(...e.filter((O,A)=>A%c===l).map(({length:O})=>O)));return Array.from({length:Math.ceil(e.le" +
+  "ngth/c)},(m,l)=>e.slice(l*c,(l+1)*c).map((A,I)=>{let z=u[I];return t?`${A.padStart(z)}, `:`${A}, `.p" +
+  "adEnd(z+2)}).join(\"\").trimEnd().slice(0,-1))}function St(e){let[t=[],...n]=e,r=t.map((s,a)=>e.reduce" +
+  "((c,u)=>Math.max(c,u[a]?.length??0),0)),o=([s,a,c])=>`${s}${r.map(u=>\"\\u2500\".repeat(u+2)).join(a)}$" +
+  "{c}`,i=s=>`\\u2502 ${r.map((a,c)=>(s[c]??\"\").padEnd(a)).join(\" \\u2502 \")} \\u2502`;return[o(\"\\u250C\\u2" +
+  "52C\\u2510\"),i(t),o(\"\\u251C\\u253C\\u2524\"),...n.map(i),o(\"\\u2514\\u2534\\u2518\")].join(`\n`)}var dn=2,Dt=" +
+  "100,mn=e=>{let t=Object.getPrototypeOf(e);return t===null||t===Object.prototype},Et=e=>e.includes(\"'" +
+  "\")&&!e.includes('\"')?JSON.stringify(e):`'${JSON.stringify(e).slice(1,-1).replaceAll('\\\\\"','\"').repla" +
+  "ceAll(\"'\",\"\\\\'\")}'`;function x(e,t=dn,n=[]){if(typeof e==\"string\")return Et(e);if(typeof e==\"bigint\"" +
+  ")return`${e}n`;if(Object.is(e,-0))return\"-0\";if(typeof e==\"function\")return`[${pn(e)?\"class\":\"Functi" +
+  "on\"}: ${e.name||\"(anonymous)\"}]`;if(typeof e!=\"object\"||e===null)return String(e);if(n.includes(e))r" +
+  "eturn\"[Circular]\";if(e instanceof Error)return J(e);if(e instanceof Date)return Number.isNaN(e.getTi" +
+  "me())?\"Invalid Date\":e.toISOString();if(e instanceof RegExp)return String(e);if(e instanceof p){let " +
+  "u=e.length>50?` ... ${e.length-50} more bytes`:\"\";return`<Buffer ${e.toString(\"hex\").slice(0,100).ma" +
+  "tch(/../g)?.join(\" \")??\"\"}${u}>`}if(e instanceof Promise)return\"Promise { ... }\";let r=u=>x(u,t-1,[." +
+  "..n,e]),o=e,i=e.constructor?.name??\"\",s=Array.isArray(e)||ArrayBuffer.isView(e)&&!(e instanceof Data" +
+  "View);if(t<0&&(s?o.length:Object.keys(e).length)>0)return s?\"[Array]\":`[${i||\"Object\"}]`;let a=2*n.l" +
+  "ength;if(s){let u=Array.from({length:Math.min(o.length,Dt)},($e,sn)=>o[sn]),m=u.map(r),l=o.length-Dt" +
+  ",O=l>0?[`... ${l} more item${l>1?\"s\":\"\"}`]:[],A=Array.isArray(e)?\"\":`${i}(${o.length}) `,I=u.every($" +
+  "e=>typeof $e==\"number\"||typeof $e==\"bigint\"),z=At(m,I,a,l>0);return z?Be(A,[...z,...O],\"[]\"):q(A,[.." +
+  ".m,...O],\"[]\",a)}if(e instanceof Map){let u=[...e].map(([m,l])=>`${r(m)} => ${r(l)}`);return q(`Map(" +
+  "${e.size}) `,u,\"{}\",a)}if(e instanceof Set)return q(`Set(${e.size}) `,[...e].map(r),\"{}\",a);let c=Ob" +
+  "ject.entries(e).map(([u,m])=>`${/^[a-z_]\\w*$/i.test(u)?u:Et(u)}: ${r(m)}`);return q(mn(e)?\"\":`${i} `" +
+  ",c,\"{}\",a)}var pn=e=>String(e).startsWith(\"class\");function J(e){let t=`${e.name}: ${e.message}`,r=(" +
+  "e.stack??\"\").split(`\n`).filter(i=>i!==\"\"&&!/\\(\\$:|\\(native\\)/.test(i)).join(`\n`),o=r.startsWith(t)?r" +
+  ":[t,r].filter(i=>i!==\"\").join(`\n`);return e.cause===void 0?o:`${o}\n  [cause]: ${x(e.cause)}`}functio" +
+  "n ce(...e){let t=[...e],n=[];if(typeof t[0]==\"string\"&&t.length>1){let r=t.shift();n.push(r.replace(" +
+  "/%[sdifjoOc%]/g,o=>{if(o===\"%%\")return\"%\";if(t.length===0)return o;let i=t.shift();return o===\"%s\"?t" +
+  "ypeof i==\"string\"?i:x(i,0):o===\"%d\"||o===\"%f\"?String(Number(i)):o===\"%i\"?String(Math.trunc(Number(i)" +
+  ")):o===\"%j\"?JSON.stringify(i)??\"undefined\":o===\"%c\"?\"\":x(i,4)}))}for(let r of t)n.push(typeof r==\"st" +
+  "ring\"?r:x(r));return n.join(\" \")}function D(e){return w(2,S(`\n${J(new Error(Ot(e)))}\n`)),C(ae[e].cod" +
+  "e)}var G=new Map,ue=0,M=0;function Ne(e,t,n,r){let o=Math.max(0,Number(t)||0);return ue++,G.set(ue,{" +
+  "id:ue,due:M+o,every:n?Math.max(1,o):void 0,run:()=>e(...r)}),ue}var Ce=(e,t,...n)=>Ne(e,t,!1,n),Me=(" +
+  "e,t,...n)=>Ne(e,t,!0,n),v=(e,...t)=>Ne(e,0,!1,t),_=e=>{G.delete(e)},Ut=()=>M,fe=[];function _e(e,..." +
+  "t){fe.push(()=>e(...t))}function le(){let e=fe.length>0;for(;fe.length>0;)fe.shift()?.();return e}fu" +
+  "nction Pe(){let e;for(let t of G.values())(!e||t.due<e.due)&&(e=t);return e?(e.due>M&&(bt(e.due-M),M" +
+  "=e.due),G.delete(e.id),e.every!==void 0&&G.set(e.id,{...e,due:M+e.every}),e.run(),le(),!0):!1}var vt" +
+  "=Date.now(),Ve,[ze,Tt,Lt]=[0,0,0];function de(){let e=Ut();return e!==Lt&&([Tt,Lt]=[ze,e]),++ze-Tt>s" +
+  "e.mostReads&&D(\"timeLimit\"),e+ze*se.tickNanoseconds.compiled/1e6}function j(){if(Ve===void 0){let e=" +
+  "yt();Ve=e%se.startSeconds*1e3+1+e%499}return vt+Ve}var me=()=>de()+j()%1e8/1e7,We=()=>BigInt(j()-vt)" +
+  "*1000000n+BigInt(Math.round(de()*1e6));var Q=\"\",jt=e=>(...t)=>{let n=ce(...t);w(e,S(`${Q===\"\"?n:n.re" +
+  "place(/^/gm,Q)}\n`))},[F,pe]=[jt(1),jt(2)],Ft=()=>{},X=e=>typeof e==\"object\"&&e!==null;function gn(e," +
+  "t){if(!X(e)||e instanceof Map||e instanceof Set){F(e);return}let n=Object.values(e),r=t??[...new Set" +
+  "(n.filter(X).flatMap(Object.keys))],o=Object.entries(e).map(([i,s])=>[i,...r.map(a=>X(s)&&a in s?x(s" +
+  "[a],0):\"\"),X(s)?\"\":x(s)]);F(St([[\"(index)\",...r,...n.every(X)?[]:[\"Values\"]],...o]))}var Rt={log:F,i" +
+  "nfo:F,debug:F,table:gn,dir:(e,{depth:t}={})=>F(x(e,t===null?Number.POSITIVE_INFINITY:t)),error:pe,wa" +
+  "rn:pe,trace:pe,assert:(e,...t)=>{e||pe(\"Assertion failed\",...t)},time:Ft,timeEnd:Ft,group:(...e)=>{e" +
+  ".length>0&&F(...e),Q+=\"  \"},groupEnd:()=>{Q=Q.slice(2)}};var Ye=864e5,yn=400,bn=/^(get(UTC)?(FullYea" +
+  "r|Year|Month|Date|Day)|to(ISO|UTC|GMT|Date)?String)$/,Ke=new Set,hn=e=>Ke.has(e%Ye)&&Math.abs(e-j())" +
+  "<yn*Ye;function wn(){for(let e of Object.getOwnPropertyNames(Date.prototype).filter(t=>bn.test(t))){" +
+  "let t=Reflect.get(Date.prototype,e);Reflect.set(Date.prototype,e,function(){return hn(this.getTime()" +
+  ")?D(\"date\"):t.call(this)})}}function It(){Ke.size===0&&wn();let e=j()+Math.floor(de());return Ke.add" +
+  "(e%Ye),e}function Bt(){Date.now=It,globalThis.Date=new Proxy(Date,{apply:()=>D(\"date\"),construct:(e," +
+  "t,n)=>Reflect.construct(e,t.length>0?t:[It()],n)}),Date.prototype.constructor=Date}var Xe={};Oe(Xe,{" +
+  "appendFileSync:()=>_t,closeSync:()=>ye,existsSync:()=>Je,mkdirSync:()=>zt,openSync:()=>ge,promises:(" +
+  ")=>Dn,readFileSync:()=>R,readSync:()=>On,readdirSync:()=>Vt,renameSync:()=>Yt,rmSync:()=>Ge,rmdirSyn" +
+  "c:()=>An,statSync:()=>Pt,truncateSync:()=>Sn,unlinkSync:()=>Wt,writeFileSync:()=>Mt,writeSync:()=>qe" +
+  "});var Z=1,xn=4,Nt=8,Ct={r:{how:0,reads:!0,writes:!1,appends:!1},\"r+\":{how:0,reads:!0,writes:!0,appe" +
+  "nds:!1},w:{how:Z|Nt,reads:!1,writes:!0,appends:!1},wx:{how:Z|xn,reads:!1,writes:!0,appends:!1},\"w+\":" +
+  "{how:Z|Nt,reads:!0,writes:!0,appends:!1},a:{how:Z,reads:!1,writes:!0,appends:!0},\"a+\":{how:Z,reads:!" +
+  "0,writes:!0,appends:!0}},kn={\"/dev/stdin\":0,\"/dev/stdout\":1,\"/dev/stderr\":2},He=e=>typeof e==\"string" +
+  "\"?e:e?.encoding,E=e=>String(e).startsWith(\"file://\")?decodeURIComponent(String(e).slice(7)):String(e" +
+  ");function ge(e,t=\"r\"){let n=E(e),r=kn[n];if(r!==void 0)return r;let o=Ct[t];if(!o)throw new TypeErr" +
+  "or(`The flag ${t} is not known: use ${Object.keys(Ct).join(\", \")}.`);return De(n,o)}function ye(e){e" +
+  ">2&&Ee(e)}function be(e,t,n){if(typeof e==\"number\")return n(e);let r=ge(e,t);try{return n(r)}finally" +
+  "{ye(r)}}function $n(e){let t=[];for(let n=65536;;n=Math.min(2*n,2**24)){let r=new Uint8Array(n),o=W(" +
+  "e,r);if(o===0)return p.concat(t);t.push(r.subarray(0,o))}}function R(e,t){let n=be(e,\"r\",$n),r=He(t)" +
+  ";return r===void 0?n:n.toString(r)}function Mt(e,t,n){let r=(typeof n==\"object\"?n.flag:void 0)??\"w\";" +
+  "be(e,r,o=>w(o,y(t,He(n))))}function _t(e,t,n){be(e,\"a\",r=>w(r,y(t,He(n))))}function On(e,t,n=0,r=t.b" +
+  "yteLength-n,o){return typeof o==\"number\"&&Ue(e,o,0),W(e,y(t).subarray(n,n+r))}function qe(e,t,n,r,o)" +
+  "{let i=typeof t==\"string\"?n:o;typeof i==\"number\"&&Ue(e,i,0);let s=y(t),a=typeof t==\"string\"?0:n??0,c" +
+  "=s.subarray(a,typeof t==\"string\"||r===void 0?void 0:a+r);return w(e,c),c.length}function Je(e){try{r" +
+  "eturn re(E(e)),!0}catch{return!1}}function Pt(e){let{size:t,isFolder:n}=re(E(e));return{size:t,isDir" +
+  "ectory:()=>n,isFile:()=>!n,isSymbolicLink:()=>!1}}function Vt(e,t){let n=Te(E(e));return t?.withFile" +
+  "Types?n.map(({name:r,isFolder:o})=>({name:r,isDirectory:()=>o,isFile:()=>!o})):n.map(({name:r})=>r)." +
+  "sort()}function zt(e,t){let n=E(e);if(typeof t!=\"object\"||!t.recursive){Le(n);return}let r=n.split(\"" +
+  "/\");for(let o=1;o<=r.length;o++){let i=r.slice(0,o).join(\"/\");i!==\"\"&&!Je(i)&&Le(i)}}function Ge(e,t" +
+  "){let n=E(e);if(!(t?.force&&!Je(n))){if(!re(n).isFolder){je(n);return}if(t?.recursive)for(let r of T" +
+  "e(n))Ge(`${n}/${r.name}`,t);ve(n)}}var Wt=e=>je(E(e)),An=e=>ve(E(e)),Yt=(e,t)=>mt(E(e),E(t)),Sn=(e,t" +
+  "=0)=>be(e,\"r+\",n=>dt(n,t)),Dn=Object.fromEntries(Object.entries({readFile:R,writeFile:Mt,appendFile:" +
+  "_t,stat:Pt,readdir:Vt,mkdir:zt,rm:Ge,unlink:Wt,rename:Yt}).map(([e,t])=>[e,async(...n)=>t(...n)]));v" +
+  "ar Ze=e=>e===void 0||e===\"en\"||e===\"en-US\",Qe=(e,t,n)=>Object.defineProperty(e,t,{value:n,writable:!" +
+  "0,configurable:!0});function En(e,t={}){let{minimumFractionDigits:n=0,maximumFractionDigits:r=Math.m" +
+  "ax(n,3),...o}=t;(!Ze(e)||Object.keys(o).length>0)&&D(\"locale\");let[,i,s,a=\"\",c=\"0\"]=/^(-?)(\\d+)(?:\\." +
+  "(\\d+))?(?:e(.+))?$/.exec(`${this}`)??[];if(s===void 0)return`${this}`.replace(\"Infinity\",\"\\u221E\");l" +
+  "et u=Number(c)-a.length+r,[m,l]=[BigInt(s+a),10n**BigInt(Math.abs(u))],O=`${u<0?(m+l/2n)/l:m*l}`.pad" +
+  "Start(r+1,\"0\"),A=O.length-r,I=O.slice(A).replace(/0+$/,\"\").padEnd(n,\"0\");return`${i}${O.slice(0,A).r" +
+  "eplace(/\\B(?=(\\d{3})+$)/g,\",\")}${I&&`.${I}`}`}var Un=`\t\n\\r _-,;:!?.'\"()[]{}@*/\\\\&#%\\`^+<=>|~$0123456" +
+  "789abcdefghijklmnopqrstuvwxyz`,Tn=\"\\u0301\\u0300\\u0306\\u0302\\u030C\\u030A\\u0308\\u0303\\u0327\";function " +
+  "Kt(e){let[t,n,r]=[\"\",\"\",\"\"];for(let o of e.normalize(\"NFD\")){let i=o.toLowerCase(),[s,a]=[Un.indexOf" +
+  "(i),Tn.indexOf(o)];s<0&&a<0&&D(\"locale\"),n+=String.fromCharCode(a+2),!(a>=0)&&(t+=s<0?i:String.fromC" +
+  "harCode(s+1),r+=i===o?\"a\":\"b\")}return`${t}\\0${n}\\0${r}`}function Ln(e,t,n){(!Ze(t)||n!==void 0)&&D(\"" +
+  "locale\");let[r,o]=[Kt(`${this}`),Kt(`${e}`)];return r<o?-1:+(r>o)}var Ht=e=>`${e.getMonth()+1}/${e.g" +
+  "etDate()}/${e.getFullYear()}`;function qt(e){let[t=\"\",n,r]=e.toTimeString().split(/[: ]/);return`${N" +
+  "umber(t)%12||12}:${n}:${r} ${Number(t)<12?\"AM\":\"PM\"}`}var vn={toLocaleString:e=>`${Ht(e)}, ${qt(e)}`" +
+  ",toLocaleDateString:Ht,toLocaleTimeString:qt};function Jt(){for(let{prototype:e}of[Number,BigInt])Qe" +
+  "(e,\"toLocaleString\",En);Qe(String.prototype,\"localeCompare\",Ln);for(let[e,t]of Object.entries(vn))Qe" +
+  "(Date.prototype,e,function(n,r){return(!Ze(n)||r!==void 0)&&D(\"locale\"),Number.isNaN(this.getTime())" +
+  "?\"Invalid Date\":t(this)})}var rt={};Oe(rt,{basename:()=>Rn,dirname:()=>nt,extname:()=>In,isAbsolute:" +
+  "()=>Gt,join:()=>Fn,normalize:()=>et,resolve:()=>tt,sep:()=>jn});var jn=\"/\";function et(e){let t=[];f" +
+  "or(let r of e.split(\"/\"))r===\"\"||r===\".\"||(r!==\"..\"||t.length===0||t.at(-1)===\"..\"?(r!==\"..\"||!e.sta" +
+  "rtsWith(\"/\"))&&t.push(r):t.pop());let n=t.join(\"/\");return e.startsWith(\"/\")?`/${n}`:n||\".\"}var Fn=(" +
+  "...e)=>et(e.filter(t=>t!==\"\").join(\"/\")),Gt=e=>e.startsWith(\"/\"),tt=(...e)=>et(`/${e.slice(Math.max(" +
+  "0,e.findLastIndex(Gt))).join(\"/\")}`),nt=e=>{let t=e.replace(/\\/+$/,\"\").lastIndexOf(\"/\");return t<0?\"" +
+  ".\":e.slice(0,t)||\"/\"},Rn=(e,t=\"\")=>{let n=e.replace(/\\/+$/,\"\").split(\"/\").at(-1);return t!==\"\"&&n!==" +
+  "t&&n.endsWith(t)?n.slice(0,-t.length):n},In=e=>/(?<=[^/])\\.[^./]*$/.exec(e)?.[0]??\"\";var P=class{reg" +
+  "istered=new Map;on(t,n,r=!1){return this.registered.set(t,[...this.registered.get(t)??[],{listener:n" +
+  ",once:r}]),this}once(t,n){return this.on(t,n,!0)}off(t,n){return this.registered.set(t,this.register" +
+  "ed.get(t)?.filter(r=>r.listener!==n)??[]),this}removeListener(t,n){return this.off(t,n)}emit(t,...n)" +
+  "{let r=this.registered.get(t)??[];for(let{listener:o,once:i}of r)i&&this.off(t,o),o.apply(this,n);re" +
+  "turn r.length>0}};var Xt=e=>({fd:e,isTTY:!1,write(t,...n){w(e,y(t,n[0]));let r=n.at(-1);return typeo" +
+  "f r==\"function\"&&_e(r),!0},end(t){t!==void 0&&this.write(t)},on(){return this}}),Bn={fd:0,isTTY:!1,e" +
+  "ncoding:void 0,setEncoding(e){return this.encoding=e,this},resume(){return this},on(e,t){return e===" +
+  "\"data\"&&Promise.resolve().then(()=>{let n=R(0,this.encoding);n.length>0&&t(n)}),(e===\"end\"||e===\"clo" +
+  "se\")&&Promise.resolve().then(()=>Promise.resolve().then(()=>t())),this},async*[Symbol.asyncIterator]" +
+  "(){let e=this.encoding===void 0?\"\":R(0,this.encoding);for(e!==\"\"&&(yield e);;){let t=new p(65536),n=" +
+  "W(0,t);if(n===0)return;yield new p(t.subarray(0,n))}}},Nn=()=>{},ot,Qt,it=1000000000n;function Cn([e" +
+  ",t]=[0,0]){let n=We()-BigInt(e)*it-BigInt(t);return[Number(n/it),Number(n%it)]}var en=new P,Zt=!1;fu" +
+  "nction Mn(e){return e!==void 0&&(k.exitCode=e),Zt||(Zt=!0,en.emit(\"exit\",k.exitCode??0)),C(k.exitCod" +
+  "e??0)}var _n={get argv(){return ot??=oe(),ot},set argv(e){ot=e},env:Object.fromEntries(gt().map(e=>[" +
+  "e.slice(0,e.indexOf(\"=\")),e.slice(e.indexOf(\"=\")+1)])),platform:\"wasi\",arch:\"wasm32\",version:\"v24.0." +
+  "0\",versions:{node:\"24.0.0\"},get pid(){return Qt??=2+Math.floor(Math.random()*2**30),Qt},exitCode:voi" +
+  "d 0,stdin:Bn,stdout:Xt(1),stderr:Xt(2),cwd:()=>\"/\",exit:Mn,nextTick:_e,hrtime:Object.assign(Cn,{bigi" +
+  "nt:We}),uptime:()=>me()/1e3,memoryUsage:()=>({rss:0,heapTotal:0,heapUsed:0,external:0}),emitWarning:" +
+  "Nn},k=Object.setPrototypeOf(_n,en);var st={};Oe(st,{createInterface:()=>Pn});function Pn(){let e=()=" +
+  ">{let i=R(0,\"utf8\").split(/\\r?\\n/);return i.at(-1)===\"\"&&i.pop(),i},t={line:[],close:[]},n=!1,r=()=>" +
+  "{for(let o of t.close?.splice(0)??[])o()};return{on(o,i){return t[o]?.push(i),n||(n=!0,Promise.resol" +
+  "ve().then(()=>{for(let s of e())for(let a of t.line??[])a(s);r()})),this},close:r,async*[Symbol.asyn" +
+  "cIterator](){yield*e()}}}var at=class extends P{writableEnded=!1;bytesWritten=0;fd;encoding;construc" +
+  "tor(t,n){super();let{flags:r=\"w\",encoding:o=\"utf8\",fd:i}=typeof n==\"string\"?{encoding:n}:n;this.fd=i" +
+  "??ge(t,r),this.encoding=o,v(()=>{this.emit(\"open\",this.fd),this.emit(\"ready\")})}write(t,n,r){if(this" +
+  ".writableEnded)throw new Error(\"write after end\");let o=typeof n==\"string\"?n:this.encoding;this.byte" +
+  "sWritten+=qe(this.fd,y(t,o));let i=typeof n==\"function\"?n:r;return i&&v(i),!0}end(...t){let[n,r]=t.f" +
+  "ilter(o=>typeof o!=\"function\");return n!==void 0&&this.write(n,r),this.writableEnded?this:(this.writ" +
+  "ableEnded=!0,ye(this.fd),v(()=>{t.find(o=>typeof o==\"function\")?.(),this.emit(\"finish\"),this.emit(\"c" +
+  "lose\")}),this)}close(t){this.end(t)}},tn=(e,t={})=>new at(e,t);var xe={...Xe,createWriteStream:tn},k" +
+  "e={getRandomValues:e=>(ie(new Uint8Array(e.buffer,e.byteOffset,e.byteLength)),e),randomBytes:e=>ke.g" +
+  "etRandomValues(new p(e)),createHash:()=>{throw new Error(\"crypto.createHash is not available: import" +
+  " a package such as @noble/hashes.\")}},ee=new Uint32Array(1024),he=ee.length;Math.random=()=>(he===ee" +
+  ".length&&(ke.getRandomValues(ee),he=0),(ee[he++]*2**21+(ee[he++]>>>11))/2**53);Jt();Bt();var on={now" +
+  ":me,get timeOrigin(){return j()}},nn={fs:xe,\"fs/promises\":xe.promises,process:k,path:rt,readline:st," +
+  "buffer:{Buffer:p},crypto:ke,perf_hooks:{performance:on},os:{EOL:`\n`,cpus:()=>[{}],platform:()=>\"wasi" +
+  "\",tmpdir:()=>\"/tmp\"},util:{inspect:x,format:ce,TextEncoder:K,TextDecoder:H},timers:{setTimeout:Ce,se" +
+  "tInterval:Me,setImmediate:v,clearTimeout:_,clearInterval:_}};function ut(e){let t=nn[e.replace(/^nod" +
+  "e:/,\"\")];if(t)return t;throw Object.assign(new Error(`Cannot find module '${e}': there is ${Object.k" +
+  "eys(nn).join(\", \")}, and what is bundled.`),{code:\"MODULE_NOT_FOUND\"})}var Vn={console:Rt,process:k," +
+  "require:ut,performance:on,crypto:ke,Buffer:p,TextEncoder:K,TextDecoder:H,setTimeout:Ce,setInterval:M" +
+  "e,setImmediate:v,clearTimeout:_,clearInterval:_,clearImmediate:_,global:globalThis,module:{exports:{" +
+  "}},exports:{}};for(let[e,t]of Object.entries(Vn))Object.defineProperty(globalThis,e,{value:t,writabl" +
+  "e:!0,configurable:!0});var we=new Map;function rn(e){if(V===\"running\"&&k.emit(\"uncaughtException\",e)" +
+  ")return;let t=e instanceof Error?J(e):`Uncaught ${x(e)}`;w(2,S(`${t}\n`)),k.exit(1)}function zn(e,t){" +
+  "let n=e.replace(/^node:/,\"\");if(t!==void 0)return/^\\.{0,2}\\//.test(e)?tt(\"/\",nt(t),e):(ut(n),n);if(e" +
+  ".startsWith(\"/\")){let{calls:o}=B,i=xe.readFileSync(e,\"utf8\");return B.calls=o,i}let r=Object.keys(ut" +
+  "(n)).filter(o=>o!==\"default\");return`const it = require(\"${n}\"); export default it; export const { $" +
+  "{r.join(\", \")} } = it;`}var V=\"new\",ct=!1;function Wn(){let[,e=\"\",...t]=oe();if(V=e===\"--prepare\"?\"p" +
+  "reparing\":\"running\",B.calls=0,V===\"running\"){let n=xe.readFileSync(e,\"utf8\");Ae(n,e),/^(import|expor" +
+  "t)[ {]/m.test(n)||le()}else t.length>0&&Ae(t.map(n=>`import ${JSON.stringify(n)};`).join(\"\"),\"/prepa" +
+  "re\")}function Yn(e,t,n){if(e!==void 0)return n?we.delete(e):we.set(e,t),1;try{if(V===\"new\")return Wn" +
+  "(),1;if(le())return 1;for(let[r,o]of we)return we.delete(r),k.emit(\"unhandledRejection\",o,r)||rn(o)," +
+  "1;if(V===\"preparing\")return(B.calls>0||Pe())&&C(1),V=\"new\",0;Pe()?ct=!1:ct?k.exit():(ct=!0,k.emit(\"b" +
+  "eforeExit\",k.exitCode??0))}catch(r){rn(r)}return 1}ft(Yn,zn);})();";

@@ -1,17 +1,19 @@
 import { AFTER_IMPORT } from "./python/after-import.ts";
 import { ARRAY_FILES } from "./python/array-files.ts";
 import { CLOCK } from "./python/clock.ts";
+import { FAIL } from "./python/fail.ts";
 import { FINALIZE } from "./python/finalize.ts";
 import { FLOAT_SEED } from "./python/float-seed.ts";
 import { FOLDERS } from "./python/folders.ts";
 import { INSTEAD } from "./python/instead.ts";
 import { INTEGERS } from "./python/integers.ts";
 import { MAXSIZE } from "./python/maxsize.ts";
+import { NUMPY_FLAGS } from "./python/numpy-flags.ts";
 import { PICTURES } from "./python/pictures.ts";
 import { POOLS } from "./python/pools.ts";
 import { PROCESS_ID } from "./python/process-id.ts";
-import { TODAY } from "./python/today.ts";
-import { WARN } from "./python/warn.ts";
+import { TIME_LIMITS } from "./python/time-limits.ts";
+import { PANDAS_TODAY, TODAY } from "./python/today.ts";
 
 /**
  * Defines `Task`, whose `repr` does for the script what the command `python` would, and ends the task.
@@ -24,8 +26,12 @@ import atexit, builtins, gc, os, posix, sys, _frozen_importlib_external as loade
 Module = type(sys)
 always = frozenset(sys.modules)
 ${parts.join("")}
+def set_identity(entropy):
+    set_process_id(entropy)
+    set_clock_start(entropy[::-1])
+
 def seed():
-    set_process_id(os.urandom(24))  # the bytes that the interpreter would have taken for its hashes
+    set_identity(os.urandom(24))  # the bytes that the interpreter would have taken for its hashes
     for name in "random", "numpy.random", "sympy.core.random":
         if name in sys.modules:
             sys.modules[name].seed()
@@ -119,16 +125,17 @@ gc.freeze()
 os._exit(id(task))
 `;
 
-const COMMON = [FINALIZE, INSTEAD, WARN, MAXSIZE, CLOCK, TODAY, FLOAT_SEED];
-export const PYTHON_STARTER = starter(...COMMON, PROCESS_ID);
+const COMMON = [FINALIZE, INSTEAD, FAIL, MAXSIZE, CLOCK, TIME_LIMITS, TODAY, FLOAT_SEED, PROCESS_ID];
+export const PYTHON_STARTER = starter(...COMMON);
 export const SCIENCE_STARTER = starter(
-  ...[...COMMON, PROCESS_ID],
-  ...[AFTER_IMPORT, FOLDERS, INTEGERS, ARRAY_FILES, PICTURES, POOLS],
+  ...COMMON,
+  ...[AFTER_IMPORT, FOLDERS, INTEGERS, NUMPY_FLAGS, PANDAS_TODAY, ARRAY_FILES, PICTURES, POOLS],
 );
 
 /** What Python runs without a snapshot: the script that its arguments name. Its generators seed themselves on import. */
 export const DIRECT_STARTER = `${definitions("del sys.argv[0]", COMMON)}
 seed, prepared = lambda: None, frozenset(sys.modules)
+set_identity(b"".join(hash(word).to_bytes(4, signed=True) for word in ("one", "two")))  # the task's seed decides hashes
 forget_own_source()
 gc.freeze()
 repr(Task())

@@ -10,6 +10,7 @@ import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
 import { smallPython } from "./python/small-engine.ts";
 import { DIRECT_STARTER } from "./python-starter.ts";
+import { RUBY_CLOCK } from "./ruby-clock.ts";
 import { rubyWasm } from "./ruby-wasm.ts";
 
 /** Languages whose engines `scriptProgram` knows how to start. */
@@ -71,7 +72,8 @@ const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = 
 };
 
 /** Runs the script as Ruby itself would: with its error message, `at_exit` blocks, flushed files and exit code. */
-const RUBY_TEXT = `->(handlers, status) do
+const RUBY_TEXT = `${RUBY_CLOCK}
+->(handlers, status) do
   Kernel.module_eval do
     define_method(:at_exit) { |&handler| handlers.push(handler).last }
     module_function :at_exit

@@ -1,5 +1,6 @@
 import type { Cause, JobReport, TaskTally } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
+import { differenceOf } from "../../core/ending.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { causesOf } from "../../core/lab-job.ts";
 import { failureWords, labJobWords as t } from "../../text/lab-job.ts";
@@ -14,7 +15,7 @@ const BAR_PARTS = ["succeeded", "finished", "failed", "running"] as const;
 const number = (n: number): string => wholeNumber(n, language.value);
 
 export function causeText(cause: Cause): string {
-  if (typeof cause === "number") return t.exitCode(cause);
+  if (typeof cause === "number") return differenceOf(cause) ?? t.exitCode(cause);
   return (failureWords as Readonly<Record<string, string | undefined>>)[cause] ?? cause;
 }
 

@@ -67,7 +67,6 @@ export class StepNotes implements Disposable {
       }
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
       if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);
-      for (const warning of estimate.measured?.warnings ?? []) this.#out.note(`warning: ${prefixOf(step)}${warning}`);
       this.#preparing.get(step)?.storing();
     },
     onWarning: (step, text) => {

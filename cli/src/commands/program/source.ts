@@ -10,7 +10,6 @@ import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
 import { mayStay, reuse } from "../../resident.ts";
 import { addUploadOptions } from "../job/flags.ts";
-import { describeClockSeed } from "../job/plan/clock-seed.ts";
 import { following } from "./following.ts";
 import { type UploadFlags, uploadOptionsOf } from "./upload-options.ts";
 
@@ -101,10 +100,7 @@ export async function readProgram(
     },
   };
   try {
-    const program = await buildProgram(place, options);
-    const clock = await describeClockSeed(place);
-    if (clock !== undefined) out.note(`warning: ${clock}`);
-    return program;
+    return await buildProgram(place, options);
   } catch (error) {
     signal.throwIfAborted();
     if (

@@ -22,8 +22,6 @@ export interface Measurement {
   readonly failures?: readonly FailedTask[];
   /** What the tasks gave, but for those that were cut short. */
   readonly results?: readonly TriedTask[];
-  /** Why their results may differ from a native run, as their script engine reported it. */
-  readonly warnings?: readonly string[];
   /** The tasks that still run, if the job is to be posted before they end. `cut` is true then. */
   readonly trial?: Trial;
   /** How tasks are cut, if one outlasted the trial and the job runs with checkpoints. `cut` is true then. */

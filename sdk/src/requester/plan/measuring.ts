@@ -1,5 +1,4 @@
 import { inputRegion, isSuspended, type TaskResult, taskSeed, trapName } from "@conun/vm";
-import { engineWarnings } from "@conun/vm/pack";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min } from "../../protocol/amounts.ts";
@@ -318,9 +317,7 @@ export class Measuring {
       isOutOfSteps(one) ? one.limit >= limit : !isSuspended(one) && (one.kind === "trapped" || one.code !== 0),
     );
     const meanSteps = average(({ steps }) => Number(steps));
-    const warnings = [...new Set(samples.flatMap(({ log }) => engineWarnings(log)))];
     return {
-      ...(warnings.length > 0 && { warnings }),
       ...(this.#program.name === PYTHON_CLIENT.script && { allowance: PYTHON_CLIENT.allowance }),
       tasks: samples.length,
       maxSteps: samples.reduce((most, { steps }) => max(most, steps), 0n),

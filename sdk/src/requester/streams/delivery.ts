@@ -1,4 +1,5 @@
 /** Hands out each result of a stream once, and compares those that came straight from a worker with the chain's. */
+
 import { trapName } from "@conun/vm";
 import { sha256 } from "ethers";
 import type { Address } from "../../protocol/primitives.ts";
@@ -10,6 +11,7 @@ import { isCutOff } from "../local/short-run.ts";
 import { withFailure } from "../pools/details.ts";
 import { checkpointNotice } from "../pools/left-checkpoints.ts";
 import { warn } from "../request/accept.ts";
+import { differenceReason } from "../track/difference.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { DirectRun, StreamParts, StreamResult, StreamTask } from "./types.ts";
 
@@ -30,7 +32,7 @@ export class StreamDelivery {
     const trap = kind === "trapped" ? trapName(code) : undefined;
     const text = (): string => new TextDecoder().decode(output);
     const bare: StreamResult = { index: task.index, kind, code, trap, output, steps, check: "unchecked", text };
-    const result = withFailure(bare, this.#parts.program.traits);
+    const result = withFailure({ ...bare, ...differenceReason(code) }, this.#parts.program.traits);
     run.delivered = { digest: digestOf(result), steps, at: steadyNow() };
     this.wanted.delete(task.index);
     await this.#parts.onResult(result);

@@ -9,6 +9,7 @@ import { isProvable } from "../../protocol/slots.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { hasQuorum } from "../../protocol/votes.ts";
 import type { OutputsBundle } from "../../storage/codec/outputs-bundle.ts";
+import { differenceReason } from "./difference.ts";
 
 /** Seconds that outputs are kept after a job's last batch was settled, at the latest. */
 export const OUTPUTS_KEPT_SECONDS: number = 30 * 86_400;
@@ -36,7 +37,7 @@ export interface TaskResult {
   readonly trap: string | undefined;
   /** The end of a failed container task's standard error. */
   readonly log?: Uint8Array;
-  /** Why a task of a container job was stopped, lacked a network or has no result, in words that name the limit or the remedy. */
+  /** Why a task was stopped, lacked a network or has no result, in words that name the limit or the remedy. */
   readonly reason?: string;
   readonly steps: bigint;
   readonly batch: bigint;
@@ -171,6 +172,7 @@ export function taskResults(
     kind,
     code,
     trap: kind === "trapped" ? trapName(code) : undefined,
+    ...differenceReason(code),
     steps,
     batch: batch.batch,
     root,

@@ -1,9 +1,41 @@
-/** Scripts divide by the time that they took, and loop until some has passed: so each look at a clock of `time` takes 1 ms. */
-export const CLOCK = `
-import itertools, time
-looks = itertools.count()
+import { CLOCK as RULES } from "../clock.ts";
 
-for clock in "time", "monotonic", "perf_counter", "process_time":
-    instead(time, clock)(lambda old: old() + next(looks) / 1000)
-    instead(time, clock + "_ns")(lambda old: old() + next(looks) * 1_000_000)
+/** The clocks of `time`, as `../clock.ts` describes them. The library's clocks start where the machine's do. */
+export const CLOCK = `
+import time
+TICK = ${RULES.tickNanoseconds.interpreted}
+machine_time = time.time_ns
+ticks = clock_start = slept = first_reading = last_reading = 0
+
+@instead(time, "sleep")
+def sleep(old, seconds):
+    """Only counts. Python's own waits until a time, which the packed program's uptime would put a second too late."""
+    global slept
+    if not seconds >= 0:
+        old(seconds)
+    slept += round(seconds * 1e9)
+
+def set_clock_start(entropy):
+    global clock_start
+    clock_start = int.from_bytes(entropy) % (${RULES.startSeconds} * 10**9)
+
+def added_nanoseconds(caller, count=1, is_shifted=True):
+    global ticks, first_reading, last_reading
+    ticks += count
+    if is_library(caller):
+        return slept + ticks * TICK
+    now = machine_time() + slept
+    watch_time_limit(caller, now)
+    last_reading = now + ticks * TICK + clock_start
+    first_reading = first_reading or last_reading
+    return slept + ticks * TICK + clock_start * is_shifted
+
+def replace_clock(name, is_shifted=True):
+    instead(time, name)(lambda old: old() + added_nanoseconds(sys._getframe(2), 1, is_shifted) / 1e9)
+    instead(time, name + "_ns")(lambda old: old() + added_nanoseconds(sys._getframe(2), 1, is_shifted))
+
+replace_clock("time")
+replace_clock("monotonic")
+replace_clock("perf_counter")
+replace_clock("process_time", is_shifted=False)
 `;

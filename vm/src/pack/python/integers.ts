@@ -1,8 +1,6 @@
-import { OVERFLOW_FLAG } from "./numpy-overflow.ts";
-
 /**
  * Completes `numpy-patches.ts`. Indices and counts have 32 bits, as compiled libraries expect; a script that asks for them
- * gets 64. If 32-bit arithmetic overflows all the same, the task ends with a warning.
+ * gets 64. If 32-bit arithmetic overflows all the same, the task fails (`numpy-flags.ts`).
  */
 export const INTEGERS = `
 def widened(value):
@@ -75,15 +73,6 @@ def indices(numpy):
 
     narrow_for_compiled_modules(numpy)
 
-    class Flag:
-        __array_interface__ = {"version": 3, "shape": (), "typestr": "|b1", "data": (${OVERFLOW_FLAG}, True)}
-
-    @atexit.register
-    def report_overflow(flag=numpy.asarray(Flag())):
-        if flag:
-            warn("a 32-bit integer overflowed in numpy. Indices (np.intp) and np.long have 32 bits here, and 64 on most "
-                 "machines; convert them with .astype(np.int64)")
-
 @after_import("pandas.core.internals.managers")
 def column_places(managers):
     old = managers.BlockManager._insert_update_blklocs_and_blknos
@@ -118,7 +107,7 @@ def legacy_generator(random):
 
     def unless_capped(result, args):
         if numpy.any(result == 2**31 - 1):
-            warn("np.random capped a count at 2**31 - 1; np.random.default_rng() draws counts of 64 bits")
+            fail("randomCount")
         return widened(result)
 
     def zipf(self, a, size=None):

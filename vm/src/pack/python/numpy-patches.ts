@@ -6,6 +6,7 @@ import { Op } from "../../wasm/opcodes.ts";
 import { VOID } from "../../wasm/types.ts";
 import type { Instruction, Patch, Replacement } from "../patch.ts";
 import { OVERFLOW_PATCHES } from "./numpy-overflow.ts";
+import { TODAY_PATCH } from "./numpy-today.ts";
 
 /** numpy's type numbers. Each unsigned type follows its signed one. */
 const [INTP, INT64] = [7, 9];
@@ -92,4 +93,4 @@ const INDICES: Patch = {
   ],
 };
 
-export const NUMPY_PATCHES: readonly Patch[] = [...DEFAULT_INTEGER, INDICES, ...OVERFLOW_PATCHES];
+export const NUMPY_PATCHES: readonly Patch[] = [...DEFAULT_INTEGER, INDICES, ...OVERFLOW_PATCHES, TODAY_PATCH];

@@ -9,12 +9,34 @@ def call_apart(*call):
 
 def settled(call, *args):
     from concurrent.futures import Future
-    future = Future()
+    future, start = Future(), slept
     try:
         future.set_result(call(*args))
     except Exception as error:
         future.set_exception(error)
+    future.slept = (slept - start) / 1e9
     return future
+
+def check_timeout(futures, timeout):
+    """A call has ended before anybody waits for it, although its sleep would have outlasted the timeout."""
+    if timeout is not None and sum(getattr(future, "slept", 0) for future in futures) > max(timeout, 0):
+        fail("timeLimit")
+
+@after_import("concurrent.futures._base")
+def timeouts(module):
+    def checking(old):
+        def method(self, timeout=None):
+            check_timeout([self], timeout)
+            return old(self, timeout)
+        return method
+
+    def wait(old, fs, timeout=None, *args, **options):
+        check_timeout(fs := list(fs), timeout)
+        return old(fs, timeout, *args, **options)
+
+    module.Future.result, module.Future.exception = checking(module.Future.result), checking(module.Future.exception)
+    for name in "wait", "as_completed":
+        instead(module, name)(wait)
 
 def begin_workers(count, initializer, initargs):
     if count is not None and count < 1:
@@ -55,7 +77,7 @@ class PoolResult:
         return self.future.exception() is None
 
     def wait(self, timeout=None):
-        pass
+        check_timeout([self.future], timeout)
 
 class PoolResults:
     """Computed as they are asked for, so that a search which leaves its loop pays for no more."""
@@ -66,7 +88,7 @@ class PoolResults:
         return self
 
     def next(self, timeout=None):
-        return next(self.futures).result()
+        return next(self.futures).result(timeout)
     __next__ = next
 
 class Pool:

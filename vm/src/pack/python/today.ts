@@ -1,37 +1,132 @@
 /**
- * Warns when a script reads today's date. `now()` also serves as a stopwatch, so it counts only in a function or module
- * that names a part of the calendar.
+ * Fails a task whose script uses today's date. `datetime.now()` also serves as a stopwatch, so it gives a `Now`, which fails
+ * only when its date is used. Libraries and packages may stamp their logs and files.
  */
 export const TODAY = `
 import _datetime, time
-CALENDAR = frozenset("year month day days weekday isoweekday isocalendar strftime isoformat timedelta today".split())
+Date, DateTime = _datetime.date, _datetime.datetime
+from_timestamp, distributions = DateTime.fromtimestamp, None
 
-def reads_date(caller):
-    if not is_library(caller):
-        warn("the script reads the current date, which is 1 January 2000 in every task; pass the date as an argument or input")
+def is_foreign(frame):
+    """Whether code is of the library, or of a package that was installed beside the script."""
+    global distributions
+    if is_library(frame):
+        return True
+    if distributions is None:
+        distributions = {name.partition("-")[0].lower() for name in posix.listdir("/") if name.endswith(".dist-info")}
+    return str(frame.f_globals.get("__name__")).partition(".")[0].lower() in distributions
 
-def watch_date(kind, name):
+def is_for_script(frame):
+    """Whether the script asks for the date: by itself, or by calling a function such as arrow.now."""
+    called = None
+    while frame and is_foreign(frame):
+        called, frame = frame.f_code.co_name, frame.f_back
+    return frame is not None and called in (None, "now", "utcnow", "today")
+
+def fail_for_date(*args, **options):
+    fail("date")
+
+def shows_date(form):
+    return any(part.lstrip("-_0^#EO")[:1] in tuple("aAbBcCdDeFgGhjmuUVwWxyY") for part in form.replace("%%", "").split("%")[1:])
+
+def among_readings(name, *others):
+    old = getattr(DateTime, name)
+    return lambda self, other: old(self, other) if isinstance(other, (Now, *others)) else fail("date")
+
+class Now(DateTime):
+    year = month = day = hour = property(fail_for_date)
+    date = weekday = isoweekday = isocalendar = toordinal = timetuple = utctimetuple = fail_for_date
+    ctime = isoformat = __str__ = __repr__ = __reduce__ = __reduce_ex__ = fail_for_date
+    __lt__, __le__, __gt__, __ge__, __rsub__ = map(among_readings, ("__lt__", "__le__", "__gt__", "__ge__", "__rsub__"))
+    __sub__ = among_readings("__sub__", _datetime.timedelta)
+
+    def strftime(self, format):
+        return fail("date") if shows_date(format) else self.timetz().strftime(format)
+
+    def __deepcopy__(self, memo=None):
+        return self
+    __copy__ = __deepcopy__
+
+def as_now(kind, moment):
+    return Now.combine(moment.date(), moment.timetz()) if kind is DateTime else fail("date")
+
+def replace_class_method(kind, name, method):
+    method.__name__, method.__doc__ = name, vars(kind)[name].__doc__
+    replace_methods(kind, **{name: classmethod(method)})
+
+def watch_present(kind, name):
     old = vars(kind)[name]
 
     def method(cls, *args, **options):
-        caller = sys._getframe(1)
-        names = caller.f_code.co_names  # compiled code has no frame, so the caller must name the method
-        is_dated = not CALENDAR.isdisjoint(names) or "date" in names and caller.f_globals.get("date") is not _datetime.date
-        if name == "today" or is_dated and (name in names or "today" in names):
-            reads_date(caller)
-        return old(cls, *args, **options)
+        moment, caller = old(cls, *args, **options), sys._getframe(1)
+        if not is_for_script(caller):
+            return moment
+        if cls is not DateTime:
+            fail("date")
+        microseconds = (machine_time() + added_nanoseconds(caller, 1000 // TICK)) // 1000
+        return as_now(cls, from_timestamp(microseconds / 1e6, moment.tzinfo))
 
-    method.__name__, method.__doc__ = name, old.__doc__
-    replace_methods(kind, **{name: classmethod(method)})
+    replace_class_method(kind, name, method)
 
-watch_date(_datetime.date, "today")
-watch_date(_datetime.datetime, "now")
-watch_date(_datetime.datetime, "utcnow")
+for kind, name in (Date, "today"), (DateTime, "now"), (DateTime, "utcnow"):
+    watch_present(kind, name)
+
+def is_reading(seconds):
+    """Whether a timestamp lies between the script's first and last read of a clock."""
+    return first_reading and type(seconds) in (int, float) and first_reading // 10**9 <= seconds <= last_reading / 1e9 + 0.001
+
+def watch_conversion(kind, name):
+    old = vars(kind)[name]
+
+    def method(cls, *args, **options):
+        moment = old(cls, *args, **options)
+        is_now = first_reading and args and is_reading(args[0]) and is_for_script(sys._getframe(1))
+        return as_now(cls, moment) if is_now else moment
+
+    replace_class_method(kind, name, method)
+
+for kind, name in (Date, "fromtimestamp"), (DateTime, "fromtimestamp"), (DateTime, "utcfromtimestamp"):
+    watch_conversion(kind, name)
+
+class NowFields(tuple):
+    """What time.localtime() gives. time.strftime accepts it for the time of day."""
+    tm_year = tm_mon = tm_mday = tm_hour = tm_wday = tm_yday = property(fail_for_date)
+    __getitem__ = __iter__ = __repr__ = __reduce_ex__ = fail_for_date
+    tm_min = property(lambda self: tuple.__getitem__(self, 4))
+    tm_sec = property(lambda self: tuple.__getitem__(self, 5))
+    tm_isdst, tm_gmtoff, tm_zone = 0, 0, "UTC"
+
+def means_now(moment):
+    """Whether the script passes the present to a function of time, for which that is also the default."""
+    return (moment is None or type(moment) is NowFields or is_reading(moment)) and is_for_script(sys._getframe(3))
+
+for name in "localtime", "gmtime":
+    instead(time, name)(lambda old, moment=None: NowFields(old(moment)) if means_now(moment) else old(moment))
+for name in "ctime", "asctime":
+    instead(time, name)(lambda old, *args: fail("date") if means_now(args[0] if args else None) else old(*args))
 
 @instead(time, "strftime")
-def strftime(old, *args):
-    text = old(*args)
-    if len(args) == 1 and any("%" + letter in args[0] for letter in "aAbBcdDFjmxyY"):
-        reads_date(sys._getframe(2))
-    return text
+def strftime(old, form, *args):
+    text = old(form, *args)
+    return fail("date") if means_now(args[0] if args else None) and shows_date(form) else text
+`;
+
+/** Compiled code of pandas reads a date without asking its object, and knows the words "now" and "today". */
+export const PANDAS_TODAY = `
+def is_present(value):
+    return type(value) is Now or type(value) is str and value in ("now", "today")
+
+@after_import("pandas")
+def timestamps(pandas):
+    old = pandas.Timestamp.__new__
+
+    def new(cls, *args, **options):
+        return fail("date") if args and is_present(args[0]) else old(cls, *args, **options)
+
+    pandas.Timestamp.__new__ = staticmethod(new)
+    replace_methods(pandas.Timestamp, **dict.fromkeys(("now", "utcnow", "today"), classmethod(fail_for_date)))
+
+    @instead(pandas, "to_datetime")
+    def to_datetime(old, arg, *args, **options):
+        return fail("date") if is_present(arg) else old(arg, *args, **options)
 `;

@@ -104,8 +104,7 @@ export async function agreeOnBudget(
   const mayFail = options.allowFailures ?? ((reused ?? 0) > 0 || undefined);
   const isUnseen = context.yes && !mayFail;
   const warnOfResults = (measured: Measurement | undefined): void => {
-    for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
-      warn(text);
+    for (const text of [describeEmptiness(measured), describeSameness(measured)]) warn(text);
   };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),

@@ -49,7 +49,6 @@ export function warningsOf(
     describeFailures(measured),
     describeEmptiness(measured),
     describeSameness(measured),
-    ...(measured?.warnings ?? []),
     guarantee.kind === "pool" ? undefined : describeRefusal(spec, client),
     describeSlowness(measured),
   ];

@@ -1,21 +1,19 @@
 import { duration } from "@conun/cli-kit";
 import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
 import { missingIn } from "@conun/sdk/scripts";
+import { DIFFERENCES, differenceKind } from "@conun/vm/internal";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";
-import { quoted, wordsOf } from "../../../output/words.ts";
+import { quoted, quotedEnd, wordsOf } from "../../../output/words.ts";
 import { adviceOn } from "../../program/advice.ts";
 import { outcome } from "../results/results.ts";
 
 /** The accepted limit of quorum jobs, shown before one is paid for. */
 export const QUORUM_WARNING =
   "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
-
-export const SAME_CLOCK =
-  "the clock is the same in every task, and the process id may be too, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
 
 /** Prints the SDK's warnings, which an estimate and its posting both give. */
 export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void {
@@ -26,7 +24,8 @@ export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void 
   };
 }
 
-const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
+const ENDLESS =
+  "look for an infinite loop or a loop with a time limit; if the task is just slow, omit --seconds and --steps";
 
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
@@ -67,13 +66,24 @@ export function describeEmptiness(measured: Measurement | undefined): string | u
   return `${which} run locally wrote nothing, and empty results use the budget too; ${how}`;
 }
 
-/** That tasks which were run here all gave the same output, as replicates do that are seeded from the clock. */
+/** That tasks which were run here all gave the same output, as replicates with a fixed seed do. */
 export function describeSameness(measured: Measurement | undefined): string | undefined {
   const results = measured?.results ?? [];
   const [first] = results;
   if (first === undefined || first.output.length === 0 || results.length < 2 || measured?.trial) return undefined;
   if (results.some((one) => outcome(one) !== "ok" || Buffer.compare(one.output, first.output) !== 0)) return undefined;
-  return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed: ${SAME_CLOCK}`;
+  return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed. For a .wasm file, the clock is such a seed, because it is the same in every task`;
+}
+
+/** @throws CliError `PROGRAM_FAILED` if the sandbox ended a task because its result would differ from a native run. */
+function requireNoDifference(failures: NonNullable<Measurement["failures"]>, lead: string): void {
+  for (const { task, code, log } of failures) {
+    const kind = differenceKind(code);
+    if (kind === undefined) continue;
+    const { cause, remedy } = DIFFERENCES[kind];
+    const message = `${lead}: task ${task} would give another result than on your machine. ${cause}`;
+    throw cliError("PROGRAM_FAILED", `${message}\n${quotedEnd(log)}`, { hint: remedy, details: { task } });
+  }
 }
 
 /** What engines say of a script that is none. */
@@ -83,17 +93,19 @@ const NO_SCRIPT = /\b(SyntaxError|IndentationError|TabError|syntax errors? found
  * Refuses a program with which no task can work: all that were run here failed, and the first one for want of what is
  * nowhere, or because it cannot be read.
  *
- * @param isUnseen Whether nobody will be asked: then it is enough that all failed.
+ * @param isUnseen Whether nobody will be asked: then it is enough that all failed, or that the sandbox ended one for a
+ * result that would differ from a native run.
  * @param stage Whether the job was posted while the tasks ran.
  * @throws CliError `PROGRAM_FAILED`.
  */
 export function requireAble(measured: Measurement | undefined, isUnseen: boolean, stage?: "posted"): void {
   const { failures = [], tasks = 0 } = measured ?? {};
   const [first] = failures;
+  const lead = stage === "posted" ? "The local trial failed" : "Nothing was posted";
+  if (isUnseen || failures.length === tasks) requireNoDifference(failures, lead);
   if (first === undefined || failures.length < tasks) return;
   const words = quoted(first.log);
   const advice = adviceOn(words);
-  const lead = stage === "posted" ? "The local trial failed" : "Nothing was posted";
   const details = { task: first.task, outcome: outcome(first), log: wordsOf(first.log), missing: missingIn(words) };
   if (advice === undefined && !NO_SCRIPT.test(words)) {
     if (!isUnseen) return;

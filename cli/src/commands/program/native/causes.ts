@@ -12,7 +12,7 @@ const VERSION = "The sandbox has other versions of the interpreter and its libra
 const IN_SOURCE: readonly (readonly [RegExp, string])[] = [
   [
     /\b(time|clock|now|today|perf_counter|monotonic|gettimeofday|Date)(_ns)?\(/,
-    "The sandbox's clock starts on 1 January 2000 and does not measure real time.",
+    "The sandbox's clock starts in the year 2000 and does not measure real time.",
   ],
   [/\b(environ|getenv|process\.env|ENV)\b/, "Tasks do not receive your environment variables: pass arguments instead."],
   [
