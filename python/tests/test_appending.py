@@ -144,6 +144,14 @@ class Appending(Scripts):
         with warnings.catch_warnings(action="error"):
             self.assertRaises(conun.ResultMayDiffer, stream.append, count)
 
+    def test_a_change_that_is_not_sent_fails_each_later_call(self):
+        models = self.module("models", MODELS)
+        stream = Stream(models.use, 1, **NATIVE)
+        stream.append(models.use, 1)
+        models.TABLE.plain = 1
+        for _ in range(2):
+            self.assertRaisesRegex(conun.ResultDiffers, "models.TABLE", stream.append, models.use, 1)
+
     def test_changes_that_are_not_sent_get_their_warnings(self):
         models = self.module("models", MODELS)
         stream = Stream(models.use, 1, **NATIVE, trial=False)

@@ -1,4 +1,4 @@
-"""Changes to variables that a module computes on import are reported before a job is posted."""
+"""Changes to variables that a module computes on import stop a job before it is posted."""
 
 import contextlib
 import datetime
@@ -62,7 +62,9 @@ class Computed(Project):
         models = self.module("models", MODELS)
         self.assertEqual(self.said(models.use), [])
         models.TABLE.plain, models.NETWORK.weights["f1"], models.FOLDER = 1, 0.5, "other"
-        said = [text.partition(" differs from a new import")[0] for text in self.said(models.use)]
+        with self.assertRaises(conun.ResultDiffers) as caught:
+            self.said(models.use)
+        said = [text.partition(" differs from a new import")[0] for text in caught.exception.args]
         self.assertEqual(said, ["models.FOLDER", "models.NETWORK", "models.TABLE"])
         self.assertEqual(self.said(models.use, trial=False), [])
 
@@ -128,16 +130,17 @@ class Computed(Project):
         models.WORDS.add("new")
         calls.submit(models.use, 1)
         models.WORDS.remove("new")
-        [said] = warnings_of(lambda: calls.options.warn_of(calls.parcel(), Caller()))
-        self.assertIn("models.WORDS differs", said)
+        with self.assertRaisesRegex(conun.ResultDiffers, "models.WORDS differs"):
+            calls.options.warn_of(calls.parcel(), Caller())
 
     def test_a_large_object_that_changes_between_the_calls_of_a_job_is_named(self):
         models, calls = self.module("models", MODELS), Calls()
         calls.submit(models.use, 1)
-        self.assertEqual(calls.parcel().warnings, [])
+        self.assertEqual(calls.parcel().differences, [])
         for models.TABLE.plain in 0, 1:
             calls.submit(models.use, 1)
-        self.assertRegex("\n".join(calls.parcel().warnings), "^models.TABLE has changed since a call was submitted")
+        with self.assertRaisesRegex(conun.ResultDiffers, "^models.TABLE has changed since a call was submitted"):
+            calls.options.warn_of(calls.parcel(), Caller())
 
     def test_importing_again_overwrites_no_file(self):
         log = self.folder / "log"
@@ -146,3 +149,24 @@ class Computed(Project):
         [said] = self.said(lambda _: module.NAME)
         self.assertRegex(said, "changes that you have made to logged.NAME.* unknown")
         self.assertEqual(log.read_text(), "kept")
+
+    def test_importing_again_leaves_nothing_and_takes_no_fallback_for_a_change(self):
+        self.enterContext(contextlib.chdir(self.folder))
+        source = """
+            import subprocess
+            with open("imports.log", "a") as log:
+                log.write("once")
+            NAME = str(1)
+            try:
+                COMMIT = subprocess.check_output(["echo", "0a1b"])
+            except OSError:
+                COMMIT = b"unknown"
+        """
+        module = self.module("logged", source)
+        [said] = self.said(lambda _: (module.NAME, module.COMMIT))
+        self.assertRegex(said, r"made to logged.COMMIT\. .* unknown")
+        self.assertEqual(Path("imports.log").read_text(), "once")
+
+    def test_the_state_of_a_generator_is_no_change(self):
+        source = "import scipy.stats\nNOISE = scipy.stats.norm()\ndef draw(_): return NOISE.rvs()"
+        self.assertEqual(self.said(self.module("noisy", source).draw), [])

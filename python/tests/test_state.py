@@ -1,4 +1,4 @@
-"""State of the requester's process: tasks get it, or a warning names it."""
+"""State of the requester's process: tasks get it, or an error or a warning names it."""
 
 import dataclasses
 import decimal
@@ -74,6 +74,15 @@ class ComputedVariables(Project):
         computed.T = 10.0
         computed.SIZES.append(3)
         self.assertEqual(mapped(lambda x: (x * computed.T, computed.SIZES), [3]), [(30.0, [1, 2, 3])])
+
+    def test_a_changed_text_stops_a_job_in_the_sandbox_and_a_cache_or_the_time_of_the_import_does_not(self):
+        source = "import datetime\nMODE, STARTED, cache = 'slow'.upper(), datetime.datetime.now(), dict(a=1)"
+        module = self.module("modes", source)
+        module.cache["b"] = 2
+        self.assertEqual(warnings_of(lambda _: (module.MODE, module.STARTED, module.cache)), "")
+        self.assertEqual(called(lambda: module.STARTED), module.STARTED)
+        module.MODE = "FAST"
+        self.assertRaisesRegex(conun.ResultDiffers, "modes.MODE differs", conun.map, lambda _: module.MODE, [1])
 
 
 class Generators(Project):
@@ -164,11 +173,12 @@ class Settings(Project):
         self.assertNotRegex(sent, b"confidential|project|restoring")
         self.assertEqual(warnings_of(function), "")
 
-    def test_a_variable_that_cannot_or_must_not_be_sent_is_named(self):
+    def test_a_variable_that_cannot_or_must_not_be_sent_stops_the_job(self):
         s = self.settings
         s.RATE, s.TOKEN = threading.Lock(), "Bearer 0123456789"
         with mock.patch.dict(os.environ, SERVICE_KEY="0123456789"):
-            said = warnings_of(lambda _: (s.RATE, s.TOKEN))
+            said = warnings_of(lambda _: (s.RATE, s.TOKEN), trial=False)
+            self.assertRaisesRegex(conun.ResultDiffers, re.escape(said), conun.map, lambda _: (s.RATE, s.TOKEN), [1])
         self.assertRegex(said, "settings.RATE has changed.*serialized")
         self.assertRegex(said, "settings.TOKEN has changed.*SERVICE_KEY")
 
@@ -252,12 +262,16 @@ class Definitions(Project):
         (self.folder / "edited.py").write_text(f"# A comment changes nothing.\n{source}")
         self.assertEqual(called(module.outer, 1), 4)
 
-    def test_an_edit_outside_of_functions_gets_a_warning(self):
+    def test_an_edit_outside_of_functions_is_refused(self):
         self.enterContext(mock.patch.object(sys, "dont_write_bytecode", False))
         module = self.module("edited", "def scaled(x, by=2):\n    return x * by")
         self.assertEqual(warnings_of(module.scaled), "")
         (self.folder / "edited.py").write_text("def scaled(x, by=1000):\n    return x * by")
-        self.assertIn("edited.py has been edited since it was imported", warnings_of(module.scaled))
+        words = "edited.py has been edited since it was imported"
+        self.assertRaisesRegex(conun.ResultDiffers, words, conun.map, module.scaled, [1])
+        # The cached bytecode may then be older than the import.
+        with mock.patch.object(sys, "dont_write_bytecode", True):
+            self.assertIn(words, warnings_of(module.scaled))
 
     def test_a_script_sends_what_it_has_loaded(self):
         source = "import conun, pathlib\nme = pathlib.Path(__file__)\ndouble = lambda x: x * 2\n"

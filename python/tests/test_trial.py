@@ -1,11 +1,19 @@
 """The local trial, with other processes of this Python as the sandbox."""
 
+import contextlib
+import ctypes
 import datetime
-import multiprocessing.connection
+import hashlib
+import logging
+import math
 import os
 import random
+import shutil
+import socket
+import sqlite3
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import unittest
@@ -15,6 +23,7 @@ from unittest import mock
 
 import numpy
 import pandas
+from jobs import until
 from tasks import Project, results_of
 
 import conun
@@ -34,10 +43,14 @@ def tried(parcel, seconds=60):
     return trial
 
 
-def verdicts(function, inputs, results=None):
+def differences_of(function, inputs, results=None):
     parcel = Parcel(function, zip(inputs))
     pairs = zip(tried(parcel).reports.values(), results or results_of(parcel), strict=True)
     return [describe_difference(report, result, parcel) for report, result in pairs]
+
+
+def verdicts(*arguments):
+    return [one and one.text for one in differences_of(*arguments)]
 
 
 class Strictness(unittest.TestCase):
@@ -119,17 +132,16 @@ class Trials(Project):
         self.assertFalse(tried(Parcel(lambda x: random.Random(x).random(), [(1,)])).reports[0].is_random)
 
     def test_the_limit_kills_the_child_and_what_it_has_started(self):
-        ended, held = os.pipe()
-
         def hang(_):
-            subprocess.Popen(["sleep", "600"], pass_fds=[held])
+            if child := os.fork():
+                return child
             time.sleep(600)
 
-        trial = tried(Parcel(hang, [(1,)]), 0.3)
-        os.close(held)
-        self.assertTrue(multiprocessing.connection.wait([ended], 60))
-        os.close(ended)
-        self.assertEqual((trial.reports, trial.obstacle[:42]), ({}, "the function did not return within 0.3 s i"))
+        # The first call leaves a process behind, and the second one does not end.
+        trial = tried(Parcel(lambda wait: time.sleep(wait) or hang(0), [(0,), (600,)]), 3)
+        self.assertIn("did not return within 3 s", trial.obstacle)
+        state = ["ps", "-o", "stat=", "-p", trial.reports[0].shown]
+        until(lambda: subprocess.run(state, capture_output=True, text=True).stdout.strip()[:1] in ("", "Z"))
 
     def test_a_crash_and_a_changed_input_are_no_difference(self):
         self.assertIn("without a result", tried(Parcel(os._exit, [(3,)])).obstacle)
@@ -150,3 +162,140 @@ class Trials(Project):
         )
         printed = subprocess.check_output([sys.executable, self.folder / "script.py"], text=True)
         self.assertEqual(printed, "start\nSystemExit\nexit\n")
+
+
+class Certainty(Project):
+    def is_certain(self, function, there):
+        [difference] = differences_of(function, [1], [there])
+        return difference.is_certain
+
+    def test_a_wrong_result_is_certain(self):
+        self.enterContext(mock.patch.dict(os.environ, SCALE="7"))
+        failure = conun.TaskFailed(0, "OverflowError: ")
+        failure.original = OverflowError()
+        for index, (function, there) in enumerate(
+            [
+                (lambda _: datetime.date.today().year, 2000),
+                (lambda _: (time.perf_counter(), 3), (0.001, 4)),
+                (lambda _: (numpy.float64(0.5), 4999950000), (0.6, 704982704)),
+                (lambda x: numpy.sqrt(x) * float(os.getenv("SCALE", "1")), 1.0),
+                (lambda x: x / 2, 0.25),
+                (lambda _: hashlib.sha256(b"a").hexdigest(), "0a"),
+                (lambda _: 1 / 0, 1),
+                (abs, failure),
+            ]
+        ):
+            self.assertTrue(self.is_certain(function, there), index)
+
+    def test_an_equally_valid_result_is_not(self):
+        def timed(x):
+            start = time.perf_counter()
+            return x, time.perf_counter() - start, f"took {time.perf_counter() - start:.1f} s"
+
+        for index, (function, there) in enumerate(
+            [
+                (timed, (1, 0.5, "took 0.5 s")),
+                (lambda _: time.perf_counter_ns(), 1),
+                (lambda _: datetime.datetime.now(), datetime.datetime(2000, 1, 1, microsecond=1)),
+                (lambda _: f"{sum([0.1] * 10)!r:.12}", "1.0"),
+                (lambda _: 1.0, 1.00001),
+                (lambda x: {"residual": math.sin(x), "steps": 12}, {"residual": 0.2, "steps": 13}),
+                (lambda x: [numpy.float64(x)] * 2, [1.0] * 3),
+                (lambda _: (socket.gethostname(), os.getpid()), ("task", 1)),
+                (lambda _: max(set("ab"), key=len).upper(), "b"),
+                (lambda _: ["a", "b"], ["b", "a"]),
+                (abs, conun.TaskFailed(0, "Its task ended with trap: outOfSteps.")),
+            ]
+        ):
+            self.assertFalse(self.is_certain(function, there), index)
+
+
+class Effects(Project):
+    def setUp(self):
+        super().setUp()
+        self.enterContext(contextlib.chdir(self.folder))
+        self.enterContext(mock.patch.object(sys, "dont_write_bytecode", False))
+        self.enterContext(mock.patch.object(tempfile, "tempdir", str(self.outside)))
+        Path("results/old").mkdir(parents=True)
+        Path("results/old/a.txt").write_text("kept")
+        Path("notes.txt").write_text("kept")
+        Path("lazy.py").write_text("VALUE = 3")
+
+    def contents(self):
+        return {one: one.is_file() and (one.read_bytes(), one.stat().st_mode) for one in self.outside.rglob("*")}
+
+    def tried(self, function):
+        parcel, before = Parcel(function, [(0,), (1,)]), self.contents()
+        trial = tried(parcel)
+        self.assertEqual(self.contents(), before)
+        return trial
+
+    def test_a_function_that_writes_files_is_compared_and_leaves_none(self):
+        def save(n):
+            import lazy
+
+            Path(f"square-{n}.txt").write_text(str(n * n))
+            with open("notes.txt", "a") as notes, tempfile.TemporaryDirectory() as folder:
+                notes.write(str(n))
+                Path(folder, "scratch").touch()
+            os.makedirs("results/new", exist_ok=True)
+            numpy.save("results/new/array", [n])
+            sqlite3.connect("results/table.db").execute(f"create table t{n} (a)").connection.close()
+            if n:
+                os.chmod("results/old/a.txt", 0o600)
+                os.rename("results/old/a.txt", "b.txt")
+                shutil.rmtree("results")
+                os.remove("lazy.py")
+            return Path("notes.txt").read_text(), Path(f"square-{n}.txt").read_text(), lazy.VALUE
+
+        reports = self.tried(save).reports.values()
+        self.assertEqual([one.shown for one in reports], ["('kept0', '0', 3)", "('kept01', '1', 3)"])
+        self.assertFalse(self.tried(lambda _: Path("new.txt").touch()).reports[0].is_random)
+
+    def test_it_stops_before_any_other_effect(self):
+        def in_child(_):
+            if not os.fork():
+                notes.write_text("lost")
+            os.wait()
+
+        notes = self.folder / "notes.txt"
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        address = server.getsockname()
+        for function, effect in [
+            (lambda _: notes.write_text("lost"), f"changes {notes}"),
+            (lambda _: notes.unlink(), f"changes {notes}"),
+            (lambda _: shutil.rmtree(notes.parent), f"changes {self.folder}"),
+            (lambda _: open("../../new.txt", "w").close(), "changes ../../new.txt"),
+            (in_child, f"changes {notes}"),
+            (lambda _: subprocess.run(["touch", "new.txt"]), "starts another program"),
+            (lambda _: os.system("touch new.txt"), "starts another program"),
+            (lambda _: socket.create_connection(address), "uses the network"),
+        ]:
+            trial = self.tried(function)
+            self.assertEqual(trial.reports, {})
+            self.assertIn(effect, trial.obstacle)
+        server.setblocking(False)
+        self.assertRaises(BlockingIOError, server.accept)
+
+    def test_open_files_and_logs_are_untouched(self):
+        source = """
+            import logging
+            source, logger = open("notes.txt", "rb", buffering=0), logging.getLogger("effects")
+            logger.handlers = [logging.FileHandler("open.log"), logging.FileHandler("later.log", delay=True)]
+            def work(_):
+                logger.error("twice")
+                return source.read(2)
+        """
+        module = self.module("logged", source)
+        for one in module.source, *logging.getLogger("effects").handlers:
+            self.addCleanup(one.close)
+        self.assertEqual(self.tried(module.work).reports[0].error, None)
+        self.assertEqual(module.source.read(), b"kept")
+
+    def test_a_module_that_maps_a_file_is_not_run(self):
+        source = "import numpy\nTABLE = numpy.memmap('notes.txt')\ndef fill(x): TABLE[0] = x"
+        self.assertIn("lies in a file", self.tried(self.module("mapped", source).fill).obstacle)
+
+    @unittest.skipUnless(sys.platform == "linux" and ctypes.CDLL(None).syscall(444, None, 0, 1) > 0, "needs Landlock")
+    def test_compiled_code_cannot_write_either(self):
+        self.assertEqual(self.tried(lambda _: ctypes.CDLL(None).creat(b"notes.txt", 0o600)).reports[0].shown, "-1")

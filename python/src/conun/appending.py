@@ -60,7 +60,8 @@ class Appender:
         if inputs:
             # This may take long, and must not hold up further submits.
             contexts = {part.context for one in calls for part in one.parts}
-            self._warn(describe_changed([one for context in contexts for one in context.settings.computed]))
+            changed = describe_changed([one for context in contexts for one in context.settings.computed])
+            self._warn(self._packer.options.accept(changed))
         return inputs
 
     def _may_fit(self, calls: list[Call]) -> bool:

@@ -93,7 +93,7 @@ class CallParcel(Parcel):
             if (files := {file for one in task for file in one.task_files | one.context.task_files})
         }
         self._complete(seeds, pickles, [context.settings for context in contexts])
-        self.warnings += describe_changed(self.computed)
+        self.differences += describe_changed(self.computed)
         if initial:
             self.warnings += [CHANGED] if initial.has_changed() else []
 

@@ -185,7 +185,7 @@ class Capturer:
     ) -> tuple[LiveContext, dict[int, ObjectId]]:
         """With references to those of the call's objects that the context holds too."""
         needs = sender.needs
-        key = tuple(sender.numbers), frozenset([*needs.imports, *needs.definitions, *needs.by_name, *needs.warnings])
+        key = tuple(sender.numbers), frozenset([*needs.imports, *needs.definitions, *needs.by_name, *needs.differences])
         live = self._contexts.pop(key, None)
         if (
             live is None

@@ -32,7 +32,7 @@ class Computed:
 
 
 def describe_changed(variables: list[Computed]) -> list[str]:
-    """Warnings of changes between the calls of one job, to objects that are too large to compare for each call."""
+    """Describes changes between the calls of one job, to objects that are too large to compare for each call."""
     unwatched = {(one.label, one.digest): one.value for one in variables if not one.is_watched}
     changed = {label for (label, digest), value in unwatched.items() if digest_of(value) != digest}
     advice = "All calls get the value that its source gives it: pass it as an argument."

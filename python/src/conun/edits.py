@@ -10,6 +10,7 @@ import importlib.util
 import inspect
 import linecache
 import marshal
+import os
 import sys
 import warnings
 from collections.abc import Iterable, Iterator
@@ -66,7 +67,7 @@ def matching(code: CodeType, sources: Iterable[str], name: str) -> tuple[str, Co
 
 
 def describe_edit(source: Source) -> str | None:
-    """A warning of edits outside of functions. Only the bytecode that Python cached on import shows those."""
+    """Names an edit outside of functions. Only the bytecode that Python cached on import shows it."""
     try:
         cached = Path(vars(sys.modules[source.module])["__cached__"]).read_bytes()
     except (KeyError, OSError, TypeError):
@@ -77,6 +78,13 @@ def describe_edit(source: Source) -> str | None:
     if loaded in current or fingerprint(loaded) in map(fingerprint, current):
         return None
     return f"{source.path} has been edited since it was imported, and tasks get the new text. {ADVICE}"
+
+
+def renews_bytecode(source: Source) -> bool:
+    """Whether importing the module has cached its bytecode. Otherwise the cache may be older than what is loaded."""
+    return not sys.dont_write_bytecode and os.access(
+        Path(vars(sys.modules[source.module])["__cached__"]).parent, os.W_OK
+    )
 
 
 def nested(code: CodeType) -> Iterator[CodeType]:

@@ -59,6 +59,13 @@ class ResultMayDiffer(UserWarning):
     """Tasks may not give what the function gives in this process."""
 
 
+class ResultDiffers(ConunError, ResultMayDiffer):
+    """Tasks do not give what the function gives in this process, so the job has been stopped."""
+
+    def __str__(self) -> str:
+        return "\n".join([*self.args, "If the tasks' results are right nevertheless, pass trial=False."])
+
+
 class Caller:
     """The line that has called `map`. Python would show only the first of equal warnings, but each map is paid."""
 

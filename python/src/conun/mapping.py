@@ -104,10 +104,9 @@ def map(
     options: further ones of `conun job map`, such as ["--check", "0.1"].
     seed: fixes all random numbers; else they repeat if this process has seeded the generators that the function uses.
         "index" seeds as the first release did.
-    trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
-        `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
-        warning is not an error. False for none, or a time limit in seconds. A native job instead imports your
-        modules again in a new process, to find changed variables that tasks would not get.
+    trial: compares the tasks with this process, and raises `ResultDiffers` if they certainly differ. Your modules are
+        imported again to find changed variables, and the function runs on the first two inputs in a fork that keeps no
+        files. False for neither, or a time limit in seconds.
     pool: the name or number of the pool whose members alone may run the tasks. Native and private jobs
         default to a closed network's own.
     private: encrypts the function, files, inputs and results to the pool.

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Unpack
 
 from .budget import wei_of
-from .errors import Caller, CannotTravel
+from .errors import Caller, CannotTravel, ResultDiffers
 from .files import Files, paths_of
 from .flags import request_flags
 from .generators import SEED_BITS, Seed, is_derived, new_system_seed, system_seed
@@ -72,7 +72,7 @@ class JobOptions:
     seed: Seed
     is_seeded: bool
     trial_seconds: float
-    # The time limit for importing the requester's modules again; 0 for no such check.
+    # The time limit for importing the requester's modules again; 0 if the requester has turned all comparisons off.
     import_seconds: float
     is_native: bool
     allow_pickle: bool
@@ -118,7 +118,7 @@ class JobOptions:
             is_seeded=seed is not None,
             # This machine may lack the packages and the hardware of a native job, and has no stream for "index".
             trial_seconds=0 if is_native or seed == "index" else DEFAULT_SECONDS if trial is True else float(trial),
-            import_seconds=0 if not is_native else IMPORT_SECONDS if trial is True else float(trial),
+            import_seconds=IMPORT_SECONDS if trial is True else float(trial),
             is_native=is_native,
             allow_pickle=allow_pickle,
         )
@@ -139,7 +139,8 @@ class JobOptions:
         return warnings
 
     def warnings_of(self, parcel: Parcel) -> list[str]:
-        """Also chooses the packages of a native job, which can add warnings or refuse it."""
+        """Also chooses the packages of a native job, which can add warnings or refuse it. Raises ResultDiffers."""
+        parcel.warnings.extend(self.accept(parcel.differences))
         parcel.has_own_packages = any(one.partition("=")[0] in PACKAGE_FLAGS for one in self.flags)
         if self.is_native and (packages := packages_for(parcel.imports(), self.flags)):
             parcel.packages = packages
@@ -147,5 +148,13 @@ class JobOptions:
             if self.progress:
                 packages.announce()
         if self.import_seconds:
-            parcel.warnings.extend(describe_unsent(parcel.computed, parcel.loaded_modules(), self.import_seconds))
+            changed, unknown = describe_unsent(parcel.computed, parcel.loaded_modules(), self.import_seconds)
+            # In the sandbox, the comparison run still follows.
+            parcel.warnings.extend([*self.accept(changed), *(unknown if self.is_native else [])])
         return parcel.warnings
+
+    def accept(self, differences: list[str]) -> list[str]:
+        """Known differences stop the job. With trial=False they are returned, as warnings."""
+        if differences and self.import_seconds:
+            raise ResultDiffers(*differences)
+        return differences

@@ -15,7 +15,7 @@ from typing import Any
 import cloudpickle
 
 from .decoding import Decoder
-from .edits import describe_edit
+from .edits import describe_edit, renews_bytecode
 from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
@@ -24,7 +24,7 @@ from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings, describe_warning_filters
 from .local_paths import describe_local_paths
 from .messages import log_levels
-from .modules import Source, imported_sources, own_modules
+from .modules import Source, imported_by, imported_sources, own_modules
 from .named_folders import NamedFolders
 from .native_script import header_models, native_script
 from .packages import Selection, project
@@ -104,24 +104,29 @@ class Parcel:
         self.defaults = [default for one in settings[: TRIAL_INPUTS + 1] for default in one.defaults]
         self.unverified = list(dict.fromkeys(label for one in settings for label in one.unverified))
         self.computed = [variable for one in settings for variable in one.computed]
-        self._names = {name for one in settings for name in one.names}
+        self.names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
         native = self._native_warnings(pickles) if self._is_native else []
-        others = filter(None, [environment, *native, *map(describe_edit, self._sources)])
+        edits = {text: renews_bytecode(one) for one in self._sources if (text := describe_edit(one))}
+        others = filter(None, [environment, *native, *[text for text, is_known in edits.items() if not is_known]])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
-        self.warnings = [*of_settings, *sorted(needs.warnings), *others]
+        self.warnings = [*of_settings, *others]
+        unsent = dict.fromkeys(text for one in settings for text in one.differences)
+        # What tasks are known not to get as it is in this process.
+        self.differences = [*unsent, *sorted(needs.differences), *filter(edits.get, edits)]
+        self.shares_memory = any(one.shares_memory for one in settings)
 
     def _native_warnings(self, pickles: list[bytes]) -> list[str | None]:
         """A native job has no local trial that would show these differences."""
         needs = self._needs
         texts = texts_in(needs.definitions, [self._function, *pickles[:TRIAL_INPUTS]])
         return [
-            describe_local_paths(needs.local_paths) or describe_searched(texts, self._names, needs.own, self.files),
-            describe_file_times(self._names),
+            describe_local_paths(needs.local_paths) or describe_searched(texts, self.names, needs.own, self.files),
+            describe_file_times(self.names),
             describe_local_time(needs.definitions),
             describe_library_settings(self.imports),
-            describe_processors(self._names),
+            describe_processors(self.names),
             describe_warning_filters(needs.definitions),
         ]
 
@@ -132,6 +137,14 @@ class Parcel:
         """Any program that has all of these can run the tasks."""
         sources = [(one.path, one.content) for one in self._sources]
         return {*self._statements(), *sources, *self._needs.helpers, *USUAL_HELPERS}
+
+    def used_modules(self) -> set[str]:
+        """The top-level names of all that the function or the requester's modules import."""
+        return self._needs.packages() | {parts[0] for one in self._sources for parts in imported_by(one.tree, ())}
+
+    def makes_sets(self) -> bool:
+        nodes = (node for one in self._needs.definitions for node in ast.walk(one))
+        return bool(self.names & {"set", "frozenset"}) or any(isinstance(one, (ast.Set, ast.SetComp)) for one in nodes)
 
     def loaded_modules(self) -> list[str]:
         return sorted(one.module for one in self._sources if one.module in sys.modules)
@@ -234,7 +247,7 @@ class Parcel:
         # numpy loads it on first use, which is too late for it to get the task's seed.
         top = [ast.unparse(node) for one in self._sources for node in one.tree.body if isinstance(node, ast.Import)]
         required = [*top, *[statement for statement, is_tried in statements if not is_tried]]
-        if "random" in self._names and any(one.startswith("import numpy") for one in required):
+        if "random" in self.names and any(one.startswith("import numpy") for one in required):
             statements.add(("import numpy.random", False))
         return statements
 
@@ -248,6 +261,6 @@ class Parcel:
         named_by_pickles = f"import {HELPERS}, {remote}"
         if self._is_native:
             models = header_models(project())
-            return native_script([*imports, named_by_pickles], self._names, self.keeps_process, models)
+            return native_script([*imports, named_by_pickles], self.names, self.keeps_process, models)
         packed = f"if False:\n    {named_by_pickles}"
         return "\n".join([*imports, packed, "from conun.remote.task import main", "main(__file__)\n"])

@@ -13,7 +13,7 @@ from .arrivals import Answer, Arrivals
 from .command import Command
 from .decoding import Decoder
 from .display import Display
-from .errors import Caller, ConunError, ResultReplaced, TaskFailed
+from .errors import Caller, ConunError, ResultDiffers, ResultReplaced, TaskFailed
 from .messages import Messenger
 from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
@@ -211,7 +211,7 @@ class Run:
             # Results that have arrived may descend from the forged segment, or be the disputed ones.
             if self._error and self._error.code in ("SEGMENT_FORGED", "RESULTS_UNVERIFIED"):
                 raise self.failure()
-            # The warning comes before the first result, unless the command has failed.
+            # The comparison ends before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
             is_last = self._arrivals.given == self.total - 1
@@ -274,19 +274,23 @@ class Run:
                 command.post()
 
     def _review(self, trial: Trial, tried: dict[int, Answer]) -> None:
-        """Warns of the first difference. If the requester has made that an error, nothing is posted."""
+        """Raises a certain difference, which keeps the job from being posted, or cancels it. Warns of any other."""
         assert isinstance(self._work, Parcel)
         obstacle = None if 0 in trial.reports else trial.obstacle
         if 0 not in tried and not obstacle:
             obstacle = "no task ran to its end in the sandbox on this machine"
+        differences = []
         for index in sorted(tried.keys() & trial.reports.keys()):
             result, _ = answer_of(index, *tried[index], self._trial_decoder)
             if difference := describe_difference(trial.reports[index], result, self._work):
-                obstacle = obstacle_in(trial.reports[index], self._work)
-                if obstacle is None:
-                    self._display.make_room()
-                    self._caller.warn(difference)
-                break
+                if obstacle := obstacle_in(trial.reports[index], self._work):
+                    break
+                if difference.is_certain:
+                    raise ResultDiffers(difference.text)
+                differences.append(difference.text)
+        if differences:
+            self._display.make_room()
+            self._caller.warn(differences[0])
         if obstacle:
             self._display.note(f"the comparison run could not compare results: {obstacle}")
 
@@ -364,8 +368,9 @@ class Run:
         if self._trial:
             self._tried = tried
         # Without a result to compare, posting does not wait for the local trial.
-        if running is not None or not tried or not self._trial:
-            self._awaited = set(range(TRIAL_INPUTS)).intersection(running or ())
+        awaited = set(range(TRIAL_INPUTS)).intersection(running or ())
+        if awaited or not tried or not self._trial:
+            self._awaited = awaited
             command.post()
 
     def _check_before_posting(self, tried: dict[int, Answer]) -> None:

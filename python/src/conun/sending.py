@@ -59,7 +59,8 @@ class Needs:
     callables: set[str] = dataclasses.field(default_factory=set)
     # The ids of the objects within a value that was probed.
     held: set[int] = dataclasses.field(default_factory=set)
-    warnings: set[str] = dataclasses.field(default_factory=set)
+    # What tasks do not get as it is here.
+    differences: set[str] = dataclasses.field(default_factory=set)
     # Whether type hints are sent. They would publish classes that the function does not otherwise use.
     has_hints: bool = False
     # Whether an array lies in a file, or in memory that other processes share.
@@ -81,7 +82,7 @@ class Needs:
         self.helpers |= other.helpers
         self.classes |= other.classes
         self.definitions |= other.definitions
-        self.warnings |= other.warnings
+        self.differences |= other.differences
         self.local_paths |= other.local_paths
 
     def packages(self) -> set[str]:
@@ -159,13 +160,17 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             self.needs.has_shared_memory = True
             return making.read_only, (sys.modules["numpy"].array(value), type(value))
         elif shared_memory.is_shared_tensor(value):
-            self.needs.warnings.add(f"Tasks get a copy of a tensor in shared memory. {NO_SHARED_MEMORY}")
+            self.needs.differences.add(f"Tasks get a copy of a tensor in shared memory: clone it. {NO_SHARED_MEMORY}")
         elif layout := large_array(value):
             return making.array, layout
         elif parts := library_parts(value):
             self._need(parts[0])
             if parts[1] == "column" and not hasattr(value, "_ndarray"):
-                self.needs.warnings.add(f"Tasks get a column of type {value.dtype} as {parts[2].dtype}.")
+                # Containers have the same pandas, and so can read its own pickle.
+                if self.needs.is_native:
+                    return NotImplemented
+                advice = "Convert it first, or give native=True."
+                self.needs.differences.add(f"Tasks get a column of type {value.dtype} as {parts[2].dtype}. {advice}")
             return making.library_value, parts
         elif isinstance(value, random.SystemRandom):
             return type(value), ()

@@ -9,6 +9,7 @@ import tempfile
 import threading
 import warnings
 from collections.abc import Callable
+from pathlib import Path
 
 from .parcel import Parcel
 from .trial_child import Report, run_child
@@ -28,6 +29,11 @@ class Trial:
         self.obstacle = f"the function did not return within {seconds:g} s in this interpreter"
         self.is_over = False
         self._lock = threading.Lock()
+        if parcel.shares_memory:
+            self.obstacle, self.is_over = "a variable of your modules lies in a file or in shared memory", True
+            on_end()
+            return
+        self._scratch = tempfile.TemporaryDirectory(prefix="conun-", ignore_cleanup_errors=True)
         self._file = tempfile.TemporaryFile()  # noqa: SIM115
         ended, running = os.pipe()
         try:
@@ -39,10 +45,11 @@ class Trial:
             os.close(ended)
             os.close(running)
             self._file.close()
+            self._scratch.cleanup()
             return
         if self._child == 0:
             Trial.is_child = True
-            run_child(parcel, seconds, self._file)
+            run_child(parcel, seconds, Path(self._scratch.name), self._file, running)
         os.close(running)
         threading.Thread(target=self._follow, args=[ended, seconds, on_end], daemon=True).start()
 
@@ -56,13 +63,17 @@ class Trial:
     def _follow(self, ended: int, seconds: float, on_end: Callable[[], None]) -> None:
         has_exited = multiprocessing.connection.wait([ended], seconds)
         self.stop()
-        with self._lock, self._file as file:
+        with self._lock, self._file as file, self._scratch:
             with contextlib.suppress(ChildProcessError):  # the requester may reap all children
                 _, status = os.waitpid(self._child, 0)
                 if has_exited and os.waitstatus_to_exitcode(status) != -signal.SIGALRM:
                     self.obstacle = "the process that ran the function ended without a result"
             file.seek(0)
-            reports = [Report(**json.loads(line)) for line in file if line.endswith(b"\n")]
-            self.reports, self.is_over = {one.index: one for one in reports}, True
+            for entry in (json.loads(line) for line in file if line.endswith(b"\n")):
+                if isinstance(entry, str):
+                    self.obstacle = entry
+                    break
+                self.reports[entry["index"]] = Report(**entry)
+            self.is_over = True
         os.close(ended)
         on_end()

@@ -9,11 +9,15 @@ import random
 import signal
 import sys
 import time
+import traceback
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import IO, Any, NoReturn
 
 import cloudpickle
 
+from .confinement import confine
+from .inherited import release_descriptors
 from .outline import outline
 from .parcel import Call, Parcel
 from .remote import restoring
@@ -36,6 +40,8 @@ class Report:
     # Whether it drew random numbers that do not follow from the task's seed.
     is_random: bool = False
     reads_clock: bool = False
+    # Whether the requester's own code read an environment variable that is set.
+    reads_environment: bool = False
     variables: list[str] = dataclasses.field(default_factory=list)
     files: list[str] = dataclasses.field(default_factory=list)
 
@@ -48,11 +54,26 @@ def shown(value: object) -> str:
     return text if len(text) <= SHOWN_CHARACTERS else f"{text[:SHOWN_CHARACTERS]}..."
 
 
-def run_child(parcel: Parcel, seconds: float, reports: IO[bytes]) -> NoReturn:
-    """Never returns into the requester's script, and runs none of its exit handlers."""
+def run_child(parcel: Parcel, seconds: float, scratch: Path, reports: IO[bytes], running: int) -> NoReturn:
+    """Never returns into the requester's script, and runs none of its exit handlers.
+
+    reports: gets a line of JSON for each call, which is a `Report`, or else a text that says why there is none.
+    running: a pipe that stays open as long as the process lives.
+    """
+
+    def write(entry: object) -> None:
+        reports.write(json.dumps(entry).encode() + b"\n")
+        reports.flush()
+
+    def give_up(effect: str) -> NoReturn:
+        write(f"the function {effect}, which must not happen twice")
+        os.killpg(os.getpgrp(), signal.SIGKILL)
+        os._exit(0)
+
     try:
-        isolate(seconds)
-        observer, process = Observer(), os.getpid()
+        isolate(seconds, {reports.fileno(), running})
+        confine(scratch, give_up)
+        observer, process = Observer(parcel.decoder.own), os.getpid()
         for index, (function, call) in enumerate(seeded_calls(parcel)):
             report = observer.report = Report(index)
             try:
@@ -64,8 +85,7 @@ def run_child(parcel: Parcel, seconds: float, reports: IO[bytes]) -> NoReturn:
                 break
             if report.error is None:
                 report.outline, report.shown = outline(value, parcel.decoder.own), shown(value)
-            reports.write(json.dumps(vars(report)).encode() + b"\n")
-            reports.flush()
+            write(vars(report))
     finally:
         os._exit(0)
 
@@ -93,15 +113,13 @@ def seeded_calls(parcel: Parcel) -> Iterator[tuple[Any, Call]]:
         yield load_arguments(common, seed, io.BytesIO(pickled))
 
 
-def isolate(seconds: float) -> None:
+def isolate(seconds: float, descriptors: set[int]) -> None:
     """The alarm ends this process also if the requester's has been killed."""
     os.setsid()
     signal.set_wakeup_fd(-1)
     signal.signal(signal.SIGALRM, signal.SIG_DFL)
     signal.setitimer(signal.ITIMER_REAL, seconds)
-    null = os.open(os.devnull, os.O_RDWR)
-    for descriptor in range(3):
-        os.dup2(null, descriptor)
+    release_descriptors(descriptors)
     # A notebook's streams do not use those descriptors.
     sys.stdin = sys.stdout = sys.stderr = open(os.devnull, "r+", errors="replace")  # noqa: SIM115
 
@@ -109,8 +127,8 @@ def isolate(seconds: float) -> None:
 class Observer:
     """Replaces functions of the standard library for the rest of this process."""
 
-    def __init__(self) -> None:
-        self.report = Report(0)
+    def __init__(self, own: set[str]) -> None:
+        self.report, self._own = Report(0), own
         for holder, name in (os, "urandom"), (random, "_urandom"):
             watch(holder, name, self._draws)
         watch(random.Random, "seed", self._seeds)
@@ -130,8 +148,13 @@ class Observer:
         self.report.reads_clock = True
 
     def _reads(self, _: Any, name: str) -> None:
-        if name not in self.report.variables and name in list(os.environ):
+        if name not in list(os.environ):
+            return
+        if name not in self.report.variables:
             self.report.variables.append(name)
+        modules = (str(frame.f_globals.get("__name__")) for frame, _ in traceback.walk_stack(sys._getframe()))
+        reader = next((one for one in modules if one not in (__name__, "os", "collections.abc")), "")
+        self.report.reads_environment |= reader.partition(".")[0] in self._own
 
     def _opens(self, event: str, arguments: tuple[Any, ...]) -> None:
         if event == "open" and not isinstance(arguments[0], int):

@@ -1,38 +1,49 @@
 """Says how a task's result differs from that of the local trial, and why."""
 
+import dataclasses
 import re
 import sys
 from collections.abc import Iterator
 from typing import Any
 
+from .certainty import has_overflow, is_certain
 from .errors import TaskFailed
 from .outline import NOT_COMPARED, differences, is_reordered, outline
 from .parcel import Parcel
 from .receiving import as_text
 from .trial_child import Report, shown
 
-INT32_LIMITS = 2**31 - 1, -(2**31)
 NAMED = 5
+
+
+@dataclasses.dataclass(frozen=True)
+class Difference:
+    text: str
+    # False if both results may be equally valid, or if the task's own failure says what is wrong.
+    is_certain: bool
 
 
 def obstacle_in(report: Report, parcel: Parcel) -> str | None:
     """Why a difference would say nothing about the task."""
     if report.is_random:
         return "the function draws random numbers from the operating system"
-    if report.error == "ModuleNotFoundError":
+    if report.error in ("ModuleNotFoundError", "ImportError"):
         return f"this interpreter lacks a module: {report.shown}"
     if report.error == "FileNotFoundError" and parcel.files:
         return "the function does not find the files of files= outside the sandbox"
+    if report.error and re.search("PermissionError|Permission denied", report.shown):
+        return f"the function may not change this machine's files: {report.shown}"
     return None
 
 
-def describe_difference(report: Report, result: Any, parcel: Parcel) -> str | None:
+def describe_difference(report: Report, result: Any, parcel: Parcel) -> Difference | None:
     """result: what the task gave in the sandbox."""
     if isinstance(result, TaskFailed):
         there = re.sub(r'(?m)^  File ".*\n', "", result.args[1])
         if there.startswith(f"{report.error}:"):
             return None
         details, found = [], []
+        certain = result.original is not None and not isinstance(result.original, MemoryError)
     else:
         outlined = outline(result, parcel.decoder.own)
         if NOT_COMPARED in (outlined, report.outline):
@@ -48,8 +59,10 @@ def describe_difference(report: Report, result: Any, parcel: Parcel) -> str | No
             if shown(one) != report.shown
         ]
         if found and is_reordered(report.outline, outlined):
-            return message(report, there, details, ["the order of a set or of a folder's files; sort them"])
-    return message(report, there, details, list(causes(report, found, there, parcel)))
+            likely = ["the order of a set or of a folder's files; sort them"]
+            return Difference(message(report, there, details, likely), is_certain=False)
+        certain = not parcel.files if report.error else is_certain(report, found, parcel)
+    return Difference(message(report, there, details, list(causes(report, found, there, parcel))), certain)
 
 
 def message(report: Report, there: str, details: list[str], likely: list[str]) -> str:
@@ -64,8 +77,7 @@ def message(report: Report, there: str, details: list[str], likely: list[str]) -
 
 
 def causes(report: Report, found: list[tuple[Any, Any]], there: str, parcel: Parcel) -> Iterator[str]:
-    integers = [(one, other) for one, other in found if type(one) is int and type(other) is int]
-    if "OverflowError" in there or any((one - other) % 2**32 == 0 or other in INT32_LIMITS for one, other in integers):
+    if "OverflowError" in there or has_overflow(found):
         yield "workers are 32-bit machines, where hash() and some numpy integers have 32 bits"
         return
     if report.variables:

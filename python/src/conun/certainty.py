@@ -1,0 +1,99 @@
+"""Tells a wrong result from an equally valid one. Only the first kind of difference stops a job."""
+
+import enum
+import json
+import math
+import re
+import sys
+from typing import Any
+
+from .parcel import Parcel
+from .trial_child import Report
+
+INT32_LIMITS = 2**31 - 1, -(2**31)
+# Floats this close differ by accumulated rounding, whatever has computed them.
+ROUNDING = {"rel_tol": 1e-3, "abs_tol": 1e-6}
+NUMBER = re.compile(r"0x[0-9a-f]+|-?\d+(?:\.\d+)?(?:e[-+]?\d+)?")
+# With these and with other people's packages, last bits and encoded bytes depend on the build. An iteration can
+# amplify the difference to any size.
+INEXACT_MODULES = {"cmath", "math", "random", "statistics", "bz2", "gzip", "lzma", "pickle", "zipfile", "zlib"}
+MEASURING_MODULES = {"resource", "time", "timeit", "tracemalloc"}
+MAKING_INTEGERS = {"int", "round", "microseconds", "monotonic_ns", "perf_counter_ns", "process_time_ns", "time_ns"}
+# These describe the machine, the process or the interpreter, and so differ within any cluster.
+DESCRIBING_PLACE = {
+    *("getpid", "getppid", "get_ident", "get_native_id", "current_process", "current_thread", "hash", "getsizeof"),
+    *("gethostname", "getfqdn", "getuser", "uname", "cpu_count", "process_cpu_count", "sched_getaffinity"),
+    *("getcwd", "cwd", "abspath", "realpath", "__file__", "__version__", "version_info", "format_exc"),
+}
+
+Pair = tuple[Any, Any]
+
+
+class Kind(enum.Enum):
+    """What differs between two parts of outlines."""
+
+    ROUNDING = enum.auto()
+    FLOAT = enum.auto()
+    INTEGER = enum.auto()
+    # Whole numbers within a text.
+    DIGITS = enum.auto()
+    TEXT = enum.auto()
+    BYTES = enum.auto()
+    OTHER = enum.auto()
+
+
+def kind_of(here: Any, there: Any) -> Kind:
+    match here, there:
+        case float(), float():
+            return Kind.ROUNDING if math.isclose(here, there, **ROUNDING) else Kind.FLOAT
+        case int(), int() if type(here) is type(there) is int:
+            return Kind.INTEGER
+        case str(), str():
+            return kind_of_texts(here, there)
+        # An iteration has taken another number of steps.
+        case list(), list() if '["float' in json.dumps(here) and '["float' in json.dumps(there):
+            return Kind.FLOAT
+    return Kind.OTHER
+
+
+def kind_of_texts(here: str, there: str) -> Kind:
+    if here.startswith(("b'", 'b"', "bytearray(")):
+        return Kind.BYTES
+    if NUMBER.split(here) != NUMBER.split(there):
+        return Kind.TEXT
+    numbers = zip(NUMBER.findall(here), NUMBER.findall(there), strict=True)
+    kinds = {kind_of_numerals(one, other) for one, other in numbers if one != other}
+    return next(kind for kind in (Kind.FLOAT, Kind.DIGITS, Kind.ROUNDING) if kind in kinds)
+
+
+def kind_of_numerals(here: str, there: str) -> Kind:
+    if "x" in here + there:  # an address
+        return Kind.ROUNDING
+    return kind_of(float(here), float(there)) if re.search("[.e]", here + there) else Kind.DIGITS
+
+
+def has_overflow(found: list[Pair]) -> bool:
+    integers = [(one, other) for one, other in found if type(one) is int and type(other) is int]
+    return any((one - other) % 2**32 == 0 or other in INT32_LIMITS for one, other in integers)
+
+
+def is_certain(report: Report, found: list[Pair], parcel: Parcel) -> bool:
+    """found: the parts in which two values differ."""
+    if has_overflow(found):
+        return True
+    names, modules = parcel.names, parcel.used_modules()
+    describes_interpreter = "sys" in modules and names & {"executable", "platform", "version"}
+    # Outside the sandbox, the function does not find the files below /data.
+    if parcel.files or names & DESCRIBING_PLACE or "platform" in modules or describes_interpreter:
+        return False
+    kinds = {kind_of(*pair) for pair in found}
+    is_inexact = modules & INEXACT_MODULES or modules - sys.stdlib_module_names - parcel.decoder.own
+    if is_inexact and kinds & {Kind.ROUNDING, Kind.FLOAT, Kind.BYTES} and not report.reads_environment:
+        return False
+    kinds.discard(Kind.ROUNDING)
+    if modules & MEASURING_MODULES or ("datetime" in modules and names & {"now", "utcnow"}):
+        kinds -= {Kind.FLOAT, Kind.DIGITS, *([Kind.INTEGER] if names & MAKING_INTEGERS else [])}
+    # Each process has another order in a set of texts, which decides ties.
+    if parcel.makes_sets():
+        kinds.discard(Kind.TEXT)
+    return bool(kinds)
