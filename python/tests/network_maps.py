@@ -85,6 +85,10 @@ class Maps(unittest.TestCase):
         results = conun.map(lambda _: (len(token), os.path.exists("/data/.env")), [1], **chosen)
         self.assertEqual(list(results), [(40, False)])
 
+    def test_another_result_stops_the_job_before_payment(self):
+        self.refusal(conun.ResultDiffers, "(?s)here: +8.*workers: 4", conun.map(struct.calcsize, ["P"]))
+        self.refusal(conun.ConunError, "2000|date", conun.map(lambda _: datetime.date.today().year, [0]))
+
     def test_slow_tasks_are_posted_first_and_compared_before_the_first_result(self):
         def slow(x):
             width = struct.calcsize("P")
@@ -94,12 +98,8 @@ class Maps(unittest.TestCase):
 
         # Workers refuse that much memory, so only the trial computes.
         results = conun.map(slow, range(1, 21), options=["--memory", "2048"])
-        with contextlib.redirect_stderr(io.StringIO()) as shown, warnings.catch_warnings(record=True) as caught:
-            warnings.simplefilter("always")
-            for first in results:
-                self.assertEqual(first, 4)
-                self.assertRegex(str(caught[0].message), "(?s)Input 0.*here: +8.*workers: 4")
-                break
+        with contextlib.redirect_stderr(io.StringIO()) as shown:
+            self.assertRaisesRegex(conun.ResultDiffers, "(?s)Input 0.*here: +8.*workers: 4", next, iter(results))
         self.assertRegex(shown.getvalue(), "(?s)measuring continues.*job 0x")
 
     def test_a_function_that_writes_a_file_is_not_posted_to_strangers(self):

@@ -1,10 +1,13 @@
 """The executor and the joblib backend on the local network."""
 
 import concurrent.futures
+import errno
 import json
+import multiprocessing
 import pickle
 import statistics
 import struct
+import subprocess
 import threading
 import warnings
 
@@ -36,6 +39,20 @@ class Calls(WithJobs):
         with parallel_config(backend="conun", budget=1, trial=False):
             self.assertEqual(Parallel(n_jobs=-1)(square(x) for x in range(3)), SQUARES)
 
+    def test_the_timeout_of_joblib_limits_only_the_calls(self):
+        def cubes(count):
+            with multiprocessing.Pool(2) as pool:
+                return pool.map(cube, range(count))
+
+        def cube(x):
+            return x**3
+
+        # As if a script had defined it.
+        cube.__module__, cube.__qualname__ = "__main__", "cube"
+        loop = Parallel(backend="conun", timeout=1, trial=False)
+        self.assertEqual(loop([delayed(cubes)(3)]), [[0, 1, 8]])
+        self.assertRaises(multiprocessing.TimeoutError, loop, [delayed(sum)(range(10**9))])
+
     def test_calls_of_several_functions_form_one_job(self):
         self.gather_until_shutdown()
         with executor(trial=True) as pool:
@@ -53,12 +70,16 @@ class Calls(WithJobs):
         self.gather_until_shutdown()
         ran.clear()
         with executor() as pool:
-            kinds = "own", "file", "library", "json", "opaque", "stop", "exit"
+            kinds = "own", "file", "missing", "named", "spelled", "tool", "library", "json", "opaque", "stop", "exit"
             futures = [*[pool.submit(fail, kind) for kind in kinds], pool.submit(threading.Lock)]
-        own, file, library, parsing, opaque, *others = [one.exception() for one in futures]
+        own, file, missing, named, spelled, tool, library, parsing, opaque, *others = [
+            one.exception() for one in futures
+        ]
         self.assertEqual((type(own), str(own), own.code, ran), (Rejected, "rejected: late", 7, []))
         self.assertRegex(str(own.__cause__), r"(?s)line \d+, in fail.*Rejected")
         self.assertEqual((type(file), file.errno, file.filename), (FileNotFoundError, 2, "a.txt"))
+        self.assertEqual((missing.errno, missing.filename, named.errno), (errno.ENOENT, "missing.raw", errno.ENOSPC))
+        self.assertEqual((type(tool), tool.returncode, spelled.errno), (subprocess.CalledProcessError, 3, 28))
         self.assertEqual(
             (type(library), type(parsing), parsing.pos), (statistics.StatisticsError, json.JSONDecodeError, 1)
         )

@@ -6,17 +6,37 @@ import itertools
 import logging
 import os
 import re
+import subprocess
 import sys
+import tempfile
 import time
 import traceback
 import unittest
 import warnings
+from pathlib import Path
 
 import numpy
 
 import conun
 
 NATIVE = {"pool": "lab", "native": True}
+SCRIPT = """
+import multiprocessing, random, subprocess
+import conun
+
+def cube(x):
+    return x**3
+
+def work(count):
+    if not count:
+        subprocess.run("exit 3", shell=True, check=True)
+    with multiprocessing.Pool(2) as pool:
+        return random.random(), pool.map(cube, range(count))
+
+random.seed(42)
+good, bad = conun.map(work, [3, 0], pool="lab", native=True, return_exceptions=True, progress=False)
+print(*good, type(bad.original).__name__, bad.original.returncode)
+"""
 
 
 class PoolResults(unittest.TestCase):
@@ -36,6 +56,12 @@ class PoolResults(unittest.TestCase):
         results = conun.map(re.compile, ["a+"], **NATIVE)
         self.assertRaisesRegex(conun.TaskFailed, "cannot come back", list, results)
         self.assertEqual(list(conun.attach(results.job, allow_pickle=True)), [re.compile("a+")])
+
+    def test_a_script_has_its_seed_its_exceptions_and_an_inner_pool(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "script.py").write_text(SCRIPT)
+            printed = subprocess.check_output([sys.executable, "script.py"], cwd=folder, text=True)
+        self.assertEqual(printed, "0.7391128006250987 [0, 1, 8] CalledProcessError 3\n")
 
     def test_a_limit_and_a_crash_are_explained(self):
         def fail(is_crash):

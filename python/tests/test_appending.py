@@ -99,8 +99,9 @@ class Appending(Scripts):
             "environment": lambda: self.enterContext(mock.patch.dict(os.environ, CONUN_NETWORK="other")),
             "setting": lambda: self.enterContext(decimal.localcontext(prec=3)),
         }
+        self.enterContext(warnings.catch_warnings(action="ignore", category=conun.ResultMayDiffer))
         for name, change in changes.items():
-            stream = Stream(script.f, files=table.parent, options=["--requirements", requirements])
+            stream = Stream(script.f, files=table.parent, options=["--requirements", requirements], trial=False)
             self.assertTrue(stream.append(script.f) and stream.append(script.f), name)
             change()
             self.assertIsNone(stream.append(script.f), name)

@@ -84,7 +84,7 @@ class Sweeps(Scripts):
             calls.submit(module.read)
         parcel = calls.parcel()
         self.assertEqual(in_one_process(parcel), list("aba"))
-        self.assertIn("swept.MODE has changed between calls", parcel.warnings[0])
+        self.assertEqual(calls.options.warnings_of(parcel), [])
 
     def test_of_a_large_variable_of_a_module(self):
         calls, module = Calls(), self.module("swept", "W = bytearray(10**6)\ndef read():\n    return W[0]")

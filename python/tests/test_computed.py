@@ -162,11 +162,23 @@ class Computed(Project):
             except OSError:
                 COMMIT = b"unknown"
         """
-        module = self.module("logged", source)
+        module = self.module("versioned", source)
         [said] = self.said(lambda _: (module.NAME, module.COMMIT))
-        self.assertRegex(said, r"made to logged.COMMIT\. .* unknown")
+        self.assertRegex(said, r"made to versioned.COMMIT\. .* unknown")
         self.assertEqual(Path("imports.log").read_text(), "once")
 
     def test_the_state_of_a_generator_is_no_change(self):
         source = "import scipy.stats\nNOISE = scipy.stats.norm()\ndef draw(_): return NOISE.rvs()"
         self.assertEqual(self.said(self.module("noisy", source).draw), [])
+
+    def test_a_property_that_has_been_cached_is_no_change(self):
+        source = """
+            import functools
+            class Grid:
+                size = functools.cached_property(lambda self: 4)
+            GRID = Grid()
+            def area(_):
+                return GRID.size**2
+        """
+        module = self.module("grids", source)
+        self.assertEqual((module.area(0), self.said(module.area)), (16, []))

@@ -44,10 +44,9 @@ class Executing(unittest.TestCase):
         self.assertEqual(repr(original("builtins", "ValueError", "\x1b[2J")), "ValueError('[2J')")
         for module, name in [
             ("builtins", "KeyboardInterrupt"),
-            ("builtins", "SyntaxError"),
+            ("builtins", "StopIteration"),
             ("builtins", "eval"),
             ("subprocess", "Popen"),
-            ("subprocess", "CalledProcessError"),
             ("conun.errors", "CannotTravel"),
             ("this", "Error"),
         ]:

@@ -1,13 +1,18 @@
 """The joblib backend, where it needs no job."""
 
+import multiprocessing
 import subprocess
 import sys
 import threading
+import time
+from unittest import mock
 
 from joblib import Parallel, delayed, parallel_config
 from jobs import WithJobs
+from tasks import results_of
 
 import conun
+from conun.dispatcher import Dispatcher
 from conun.remote.calls import fit_and_score
 
 CALLS = [delayed(abs)(-1)]
@@ -28,6 +33,24 @@ class Joblib(WithJobs):
             self.assertRaisesRegex(TypeError, "pool= here too", parallel_config, "conun", budget=1)
             self.assertRaisesRegex(TypeError, "budget= here too", parallel_config, "conun", pool="lab")
         self.assertEqual(self.commands, [])
+
+    def test_the_timeout_limits_each_call_and_not_the_start_of_its_job(self):
+        def run(dispatcher, calls):
+            def deliver():
+                for call, value in zip(calls, results_of(dispatcher._packer.parcel(calls)), strict=True):
+                    dispatcher.delivery.deliver(call.future, value)
+
+            flags.extend(calls[0].flags)
+            threading.Timer(start_seconds, deliver).start()
+
+        flags = []
+        self.enterContext(mock.patch.object(Dispatcher, "submit", run))
+        with parallel_config("conun", pool="lab", native=True):
+            start_seconds = 1.5
+            self.assertEqual(Parallel(timeout=1)(CALLS), [1])
+            start_seconds = 0
+            self.assertRaises(multiprocessing.TimeoutError, Parallel(timeout=0.1), [delayed(time.sleep)(600)])
+        self.assertEqual((Parallel(backend="conun", timeout=2.5)(CALLS), flags), ([1], ["--seconds=3"]))
 
     def test_a_fit_without_enough_memory_is_not_scored(self):
         failed = {"fit_error": "Traceback:\n  File\nnumpy._core._exceptions._ArrayMemoryError: Unable to allocate"}

@@ -11,7 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 import numpy
-from captures import Calls
+from captures import Calls, Scripts
 from tasks import outputs_of, results_of
 
 import conun
@@ -149,3 +149,29 @@ class Native(unittest.TestCase):
             path.write_text(text)
             calls.submit(str, conun.File(path))
         self.assertRaisesRegex(conun.CannotTravel, "scratch has changed", calls.parcel)
+
+
+class InnerPools(Scripts):
+    def test_a_function_gives_definitions_of_the_script_to_a_process_pool(self):
+        script = self.script("""
+            import concurrent.futures, dataclasses, functools, multiprocessing
+
+            @dataclasses.dataclass
+            class Cube:
+                volume: int
+
+            @functools.cache
+            def cube(x):
+                return x**3
+
+            def main(x):
+                return Cube(cube(x))
+
+            def cubes(n):
+                with multiprocessing.Pool(2) as pool, concurrent.futures.ProcessPoolExecutor(1) as executor:
+                    return pool.map(cube, range(n)), executor.submit(main, n).result().volume
+        """)
+        calls = Calls(pool="lab", native=True)
+        calls.submit(script.cubes, 3)
+        for parcel in calls.parcel(), Parcel(script.cubes, [(3,)], is_native=True), Parcel(script.cubes, [(3,)]):
+            self.assertEqual(results_of(parcel), [([0, 1, 8], 27)])

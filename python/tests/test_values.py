@@ -6,6 +6,7 @@ import datetime
 import decimal
 import http.cookies
 import io
+import itertools
 import json
 import os
 import re
@@ -14,18 +15,22 @@ import time
 import unittest
 import zoneinfo
 
+import dateutil.tz
 import numpy
 import pandas
 from graphs import Key, Node, Tally, described, graph
+from pandas.tests.extension.decimal.array import DecimalArray
 from scipy import sparse
 from tables import ARRAYS, FRAME, SUBCLASSES
-from tasks import called
+from tasks import called, results_of
 
 import conun
 from conun.decoding import Decoder
 from conun.options import JobOptions
 from conun.outline import NOT_COMPARED, outline
+from conun.parcel import Parcel
 from conun.receiving import answer_of
+from conun.remote.arrays import alignment_of
 from conun.remote.sparse import CLASSES
 from conun.remote.task import write_answer
 from conun.remote.values import Encoder, encoded
@@ -130,6 +135,38 @@ class RoundTrip(unittest.TestCase):
             self.assertEqual(got, value)
             self.assertIn(words, lost)
         self.assertEqual(returned(time.gmtime(0))[0].tm_year, 1970)
+
+    def test_a_value_that_would_change_is_refused(self):
+        moment = datetime.datetime(2026, 1, 1, tzinfo=dateutil.tz.gettz("Europe/Paris"))
+        column = pandas.Series(DecimalArray([decimal.Decimal(1)]))
+        for value in moment, column:
+            self.assertRaisesRegex(TypeError, "cannot come back", output_of, value)
+            self.assertEqual(repr(returned(value, allow_pickle=True)[0]), repr(value))
+        self.assertRaisesRegex(conun.ResultDiffers, "column of type decimal", conun.map, len, [column])
+
+    def test_texts_and_aligned_records_of_numpy_go_there_and_back(self):
+        strings = numpy.dtypes.StringDType
+        inner = numpy.dtype("u1, f8", align=True)
+        sent = [
+            numpy.array([["a\0", "b" * 99]], strings()),
+            numpy.array(["a", None], strings(na_object=None)),
+            numpy.array(["a", numpy.nan], strings(na_object=numpy.nan, coerce=False)),
+            numpy.bytes_(b"a\0"),
+            numpy.str_("a\0"),
+            numpy.ones(2, inner),
+            numpy.ones(2, inner)[0],
+            numpy.ones(0, [("a", "u1"), ("b", inner, (2,))]),
+        ]
+        for got, wanted in zip(called(lambda values: values, sent), sent, strict=True):
+            self.assertEqual((repr(got), repr(got.dtype)), (repr(wanted), repr(wanted.dtype)))
+            self.assertEqual(alignment_of(got.dtype), alignment_of(wanted.dtype))
+
+    def test_a_group_of_groupby_is_refused_by_name_except_for_a_container(self):
+        groups = itertools.groupby("aab")
+        self.assertRaisesRegex(conun.CannotTravel, "itertools.groupby .* pass a list", conun.map, len, groups)
+        self.assertEqual(called(next, itertools.count(3)), 3)
+        parcel = Parcel(lambda _, group: list(group), itertools.groupby("aab"), is_native=True)
+        self.assertEqual(results_of(parcel), [["a", "a"], ["b"]])
 
     def test_arrays_are_binary(self):
         array = numpy.random.default_rng(0).random(10_000, "f4")

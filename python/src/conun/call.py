@@ -4,7 +4,7 @@ import contextvars
 import sys
 import threading
 import traceback
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Sequence
 from concurrent.futures import Future
 from typing import Any
 
@@ -57,15 +57,24 @@ class CallFuture(Future[Any]):
 class Call:
     """parts: what the task calls, one after another. edition: that of their `Capturer`. name: the function's."""
 
-    def __init__(self, parts: list[Captured | CannotTravel], future: CallFuture, edition: int, name: str = "") -> None:
+    def __init__(
+        self,
+        parts: list[Captured | CannotTravel],
+        future: CallFuture,
+        edition: int,
+        name: str = "",
+        flags: Sequence[str] = (),
+    ) -> None:
         self.parts = [one for one in parts if isinstance(one, Captured)]
         self.error = next((one for one in parts if isinstance(one, CannotTravel)), None)
+        # Further options of its job.
+        self.flags = flags
         self.future, self.name = future, name
         # Its place among the submitted calls, which chooses its seed.
         self.number = 0
         self.thread = threading.get_ident()
         # Calls can share a job if they have the same settings. The context holds those that belong to a thread.
-        self.settings, self.context = repr([edition, *interpreter_settings()]), contextvars.copy_context()
+        self.settings, self.context = repr([edition, *flags, *interpreter_settings()]), contextvars.copy_context()
         if decimal := sys.modules.get("decimal"):
             self.context.run(decimal.setcontext, decimal.getcontext().copy())
 

@@ -94,7 +94,7 @@ class CallJob:
             budget = ["--budget", con_text(granted), "--yes"] if shared.budget else []
             name = name_flags(calls[0].name, options.flags)
             choices = Choices(
-                [*name, *options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
+                [*name, *calls[0].flags, *options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
                 ordered=False,
                 raises=False,
                 display=shared.display,

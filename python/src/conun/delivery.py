@@ -9,6 +9,7 @@ from typing import Any
 
 from .call import CallFuture, uncaught_interrupt
 from .errors import TaskFailed
+from .exceptions import add_root_cause
 from .initializer import is_initializer_failure, report_broken
 
 
@@ -65,7 +66,7 @@ class Delivery:
         elif value.original is None:
             future.fail(value)
         else:
-            value.original.__cause__ = value
+            add_root_cause(value.original, value)
             future.fail(value.original)
 
     def replace(self, futures: Mapping[int, CallFuture], index: int, value: Any) -> str | None:

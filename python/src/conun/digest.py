@@ -1,6 +1,7 @@
 """Hashes a value so that equal ones in two processes agree. Pickles differ in set order, addresses and padding."""
 
 import copyreg
+import functools
 import hashlib
 import pickle
 import sys
@@ -43,10 +44,20 @@ class Hasher(pickle.Pickler):
                 content = value.detach().cpu().contiguous().reshape(-1).view(torch.uint8).numpy()
                 return tuple, (str(value.dtype), tuple(value.shape), value.requires_grad, content)
             registered = copyreg.dispatch_table.get(type(value))
-            reduction = registered(value) if registered else value.__reduce_ex__(5)
+            reduction: Any = registered(value) if registered else value.__reduce_ex__(5)
         except Exception:  # such as a lock: the rest of its owner is still compared
             return type(value), ()
-        return (type(value), (reduction,)) if isinstance(reduction, str) else reduction
+        if isinstance(reduction, str):
+            return type(value), (reduction,)
+        if len(reduction) > 2 and type(state := reduction[2]) is dict:
+            state = {name: one for name, one in state.items() if not is_cached(type(value), name)}
+            return *reduction[:2], state or None, *reduction[3:]
+        return reduction
+
+
+def is_cached(kind: type, name: object) -> bool:
+    """Whether reading this attribute stores it, which is no change."""
+    return isinstance(name, str) and isinstance(getattr(kind, name, None), functools.cached_property)
 
 
 def hashed(value: Any) -> str:

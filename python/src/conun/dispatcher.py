@@ -5,6 +5,7 @@ import secrets
 import threading
 import time
 import weakref
+from collections.abc import Sequence
 from concurrent.futures.process import BrokenProcessPool
 from typing import Any
 
@@ -52,6 +53,7 @@ class Dispatcher:
         weakref.finalize(self, display.close)
         budget = None if options.budget is None else Budget(options.budget, options.network_flags)
         self.delivery = Delivery(initializer is not None, stops_at_failure)
+        self.options = options
         self._packer = Packer(options, caller, initializer)
         self._shared = Shared(self._packer, self.delivery, display, budget, secrets.token_hex(STREAM_ID_BYTES))
         self._state = threading.Condition()
@@ -91,8 +93,8 @@ class Dispatcher:
             if self._slow_seconds > SLOW_TOTAL_SECONDS:
                 self._shared.display.note(SLOW)
 
-    def call_of(self, parts: list[Captured | CannotTravel], name: str) -> Call:
-        return Call(parts, CallFuture(self.cancel), self._packer.capturer.edition, name)
+    def call_of(self, parts: list[Captured | CannotTravel], name: str, flags: Sequence[str] = ()) -> Call:
+        return Call(parts, CallFuture(self.cancel), self._packer.capturer.edition, name, flags)
 
     def submit(self, calls: list[Call]) -> None:
         """A call that cannot be sent fails alone."""

@@ -3,6 +3,8 @@
 import contextlib
 import functools
 import inspect
+import math
+import multiprocessing
 import sys
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
@@ -20,13 +22,13 @@ from joblib.parallel import (
 from .call import Call
 from .capturing import Captured
 from .dispatcher import Dispatcher
-from .errors import Caller, CannotTravel, ConunError
+from .errors import Caller, CannotTravel, ConunError, TaskFailed
 from .gathering import MAX_CALLS_PER_JOB
 from .initializer import Initializer
 from .iterables import is_passive
 from .job_name import name_of
 from .options import JobOptions
-from .remote.calls import call_batch, fit_and_score, require_sklearn, timed_fit_and_score
+from .remote.calls import call_batch, call_in_time, fit_and_score, require_sklearn, timed_fit_and_score
 from .sending import Reference
 from .sklearn_loops import why_local
 
@@ -38,6 +40,9 @@ WARNING_PACKAGES = "builtins", "numpy", "scipy", "sklearn"
 JOBLIB_OPTIONS = "context", "max_nbytes", "mmap_mode", "require", "temp_folder", "verbose"
 # Without one of these, a job could reach other machines or cost more.
 RESTRICTIONS = "private", "pool", "budget", "network", "options", "relay"
+# With one of these options, the caller has chosen the limit of a task in the sandbox.
+STEP_LIMITS = {"--seconds", "--steps", "--segment-seconds", "--segment-steps"}
+MAX_SECONDS = 604_800
 
 
 class Backend(ParallelBackendBase):  # type: ignore[misc]
@@ -61,6 +66,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         # The calls of a loop that is still being read.
         self._collected: list[Call] | None = None
         self._function_name = ""
+        self._limit_flags: list[str] = []
 
     def effective_n_jobs(self, n_jobs: int | None) -> int:
         """Libraries split their data into so many parts, so it is as for local processes; but 1 would run locally."""
@@ -99,9 +105,25 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
     def start_call(self) -> None:
         self._collected = self._collected or []
         sklearn = sys.modules.get("sklearn")
-        self._run_batch = functools.partial(call_batch, sklearn and Reference(require_sklearn, (sklearn.__version__,)))
+        self._run_batch: Any = functools.partial(
+            call_batch, sklearn and Reference(require_sklearn, (sklearn.__version__,))
+        )
+        self._limit_time(self.parallel)
         # joblib reads many calls before it submits the first, and the loop may change their objects in between.
         self.parallel.dispatch_one_batch = functools.partial(self._dispatch_captured, self.parallel)
+
+    def _limit_time(self, parallel: Any) -> None:
+        """Has the tasks enforce `timeout`. joblib's own clock would also count the job's start and its queue."""
+        if parallel.timeout is not None:
+            parallel.task_timeout, parallel.timeout = parallel.timeout, None
+        seconds, options = getattr(parallel, "task_timeout", math.inf), self._dispatcher.options
+        self._limit_flags = []
+        if seconds > MAX_SECONDS:
+            return
+        if options.is_native:
+            self._run_batch = functools.partial(call_in_time, seconds, self._run_batch)
+        elif STEP_LIMITS.isdisjoint(one.partition("=")[0] for one in options.flags):
+            self._limit_flags = [f"--seconds={max(1, math.ceil(seconds))}"]
 
     def _dispatch_captured(self, parallel: Any, calls: Iterator[tuple[Any, ...]]) -> Any:
         items = map(self._capture, calls) if parallel._backend is self else calls
@@ -118,7 +140,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return captured
 
     def submit(self, func: Any, callback: Callable[[Future[Any]], None]) -> Future[Any]:
-        call = self._dispatcher.call_of(func.items, self._function_name)
+        call = self._dispatcher.call_of(func.items, self._function_name, self._limit_flags)
         call.future.waits_for_checks = not self.parallel.return_generator
         call.future.add_done_callback(callback)
         if self._collected is None:
@@ -135,6 +157,9 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         yield
 
     def retrieve_result_callback(self, out: Future[Any]) -> Any:
+        failure = out.exception()
+        if self._limit_flags and isinstance(failure, TaskFailed) and "trap: outOfSteps" in str(failure):
+            raise multiprocessing.TimeoutError("A call took longer than `timeout` in the sandbox.") from failure
         return out.result()
 
     def abort_everything(self, ensure_ready: bool = True) -> None:

@@ -4,11 +4,11 @@ import contextlib
 import logging
 import sys
 import warnings
-from typing import Any
+from typing import Any, cast
 
 from .decoding import Decoder
 from .errors import Caller
-from .exceptions import exception_of
+from .exception_classes import candidates, new_exception
 from .receiving import as_text
 from .remote.capturing import MAX_CHARACTERS, MAX_MESSAGES
 
@@ -79,10 +79,10 @@ class Messenger:
             match names:
                 case str(module), str(name):
                     with contextlib.suppress(ValueError, TypeError, ImportError):
-                        made = exception_of(self._decoder, module, name, (text,), {})
-                        # A `__str__` of its own would need the attributes.
-                        if isinstance(made, Warning) and type(made).__str__ is Warning.__str__:
-                            return made
+                        for kind in candidates(self._decoder, [(module, name)], is_whole=True):
+                            # A `__str__` of its own would need the attributes.
+                            if issubclass(kind, Warning) and kind.__str__ is Warning.__str__:
+                                return cast(Warning, new_exception(kind, (text,)))
         return UserWarning(text)
 
 

@@ -110,8 +110,7 @@ class Parcel:
         native = self._native_warnings(pickles) if self._is_native else []
         edits = {text: renews_bytecode(one) for one in self._sources if (text := describe_edit(one))}
         others = filter(None, [environment, *native, *[text for text, is_known in edits.items() if not is_known]])
-        of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
-        self.warnings = [*of_settings, *others]
+        self.warnings = list(others)
         unsent = dict.fromkeys(text for one in settings for text in one.differences)
         # What tasks are known not to get as it is in this process.
         self.differences = [*unsent, *sorted(needs.differences), *filter(edits.get, edits)]
@@ -263,4 +262,4 @@ class Parcel:
             models = header_models(project())
             return native_script([*imports, named_by_pickles], self.names, self.keeps_process, models)
         packed = f"if False:\n    {named_by_pickles}"
-        return "\n".join([*imports, packed, "from conun.remote.task import main", "main(__file__)\n"])
+        return "\n".join([*imports, packed, "from conun.remote.task import main as _main", "_main(__file__)\n"])

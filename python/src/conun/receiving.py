@@ -6,7 +6,7 @@ from typing import Any
 
 from .decoding import Decoder, Reader
 from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
-from .exceptions import exception_of
+from .exceptions import Rebuilder, early_record
 from .limits import parsed
 from .remote.values import MARK
 
@@ -61,8 +61,9 @@ def original_of(raised: Any, decoder: Decoder) -> Exception | None:
     with contextlib.suppress(Exception):
         match Reader(decoder, raised).read_printable():
             case str(module), str(name), tuple(arguments), dict(attributes):
-                attributes = {key: cleaned(value) for key, value in attributes.items()}
-                return exception_of(decoder, module, name, tuple(map(cleaned, arguments)), attributes)
+                return Rebuilder(decoder, [early_record(module, name, arguments, attributes)], cleaned).first()
+            case list(records):
+                return Rebuilder(decoder, records, cleaned).first()
     return None
 
 

@@ -154,6 +154,10 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             advice = "define it in a file, or in a notebook's cell"
             raise CannotTravel(f"The source of {value.co_name} cannot be found: {advice}.")
         shared_memory.refuse_shared(value)
+        # Python 3.14 has dropped their pickles, of which only those without a state can still be read.
+        if type(value).__module__ == "itertools" and not self.needs.is_native and has_state(value):
+            maker = type(value).__name__.replace("_grouper", "groupby").lstrip("_")
+            raise CannotTravel(f"An iterator of itertools.{maker} cannot be sent to the sandbox: pass a list of it.")
         if isinstance(value, types.ModuleType):
             self._need(value.__name__)
         elif shared_memory.is_shared_array(value):
@@ -307,6 +311,13 @@ def probed(value: Any, needs: Needs) -> bytes | None:
         return None
     needs.held.update(sender.memo.copy())
     return pickled
+
+
+def has_state(iterator: Any) -> bool:
+    try:
+        return type(iterator).__name__.startswith("_") or len(iterator.__reduce__()) > 2
+    except TypeError:
+        return True
 
 
 def large_array(value: Any) -> tuple[Any, ...] | None:

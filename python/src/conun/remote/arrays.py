@@ -3,6 +3,8 @@
 import importlib
 import io
 import math
+import sys
+from collections.abc import Iterator
 from typing import Any
 
 from .preferences import HAS_SECTIONS
@@ -27,12 +29,55 @@ def array_parts(value: Any) -> tuple[Any, ...] | None:
         return None
     if value.dtype == object:
         return "numpy", "objects", value.shape, value.ravel().tolist()
+    # The format of `numpy.save` has no place for the following.
+    if value.dtype.kind == "T":
+        missing = [value.dtype.na_object] if hasattr(value.dtype, "na_object") else []
+        return "numpy", "strings", value.shape, value.ravel().tolist(), value.dtype.coerce, *missing
+    if isinstance(value, numpy.bytes_) and value.endswith(b"\0"):
+        return "numpy", "text", bytes.__bytes__(value)
+    if isinstance(value, numpy.str_) and value.endswith("\0"):
+        return "numpy", "text", str.__str__(value)
     file = io.BytesIO()
     numpy.save(file, value, allow_pickle=False)
     parts = "scalar" if isinstance(value, numpy.generic) else "array", file.getvalue()
     if value.dtype.char in "gG":
         return "numpy", "long", int(numpy.finfo(value.dtype).nmant), *parts
+    if any(flags := alignment_of(value.dtype)):
+        return "numpy", "aligned", flags, *parts
     return "numpy", *parts
+
+
+def alignment_of(dtype: Any) -> list[bool]:
+    """Whether it is an aligned structure, and then the same of each structure within it."""
+    if dtype.base.names is None:
+        return []
+    inner = [flag for name in dtype.base.names for flag in alignment_of(dtype.base[name])]
+    return [dtype.base.isalignedstruct, *inner]
+
+
+def aligned(dtype: Any, flags: Iterator[Any]) -> Any:
+    base = dtype.base
+    if base.names is None:
+        return dtype
+    is_aligned, fields = next(flags) is True, [base.fields[name] for name in base.names]
+    layout = {
+        "names": base.names,
+        "formats": [aligned(one[0], flags) for one in fields],
+        "offsets": [one[1] for one in fields],
+        "titles": [one[2] if len(one) > 2 else None for one in fields],
+        "itemsize": base.itemsize,
+    }
+    made = numpy.dtype(layout, align=is_aligned)
+    return numpy.dtype((made, dtype.shape)) if dtype.shape else made
+
+
+def strings_of(shape: tuple[Any, ...], items: list[Any], coerces: bool, missing: list[Any]) -> Any:
+    """missing: the value that stands for a missing one, if the type has such a value."""
+    plain = str, float, type(None), type(getattr(sys.modules.get("pandas"), "NA", None))
+    if any(type(size) is not int for size in shape) or any(type(one) not in plain for one in [*items, *missing]):
+        raise ValueError("it is no array")
+    dtype = numpy.dtypes.StringDType(coerce=coerces, **({"na_object": missing[0]} if missing else {}))
+    return numpy.array(items, dtype).reshape(shape)
 
 
 def result_parts(value: Any) -> tuple[Any, ...] | None:
@@ -43,7 +88,7 @@ def result_parts(value: Any) -> tuple[Any, ...] | None:
         return array_parts(value)
     if not HAS_SECTIONS and value.dtype.isnative and value.dtype.name in FLOATS:
         return "numpy", "floats", value.dtype.name, value.shape, value.ravel().tolist()
-    if value.dtype.hasobject and value.dtype != object:
+    if value.dtype.hasobject and value.dtype.kind not in "OT":
         return None
     if value.dtype.names and value.size:
         fields = [numpy.asarray(value)[name] for name in value.dtype.names]
@@ -92,6 +137,14 @@ def array_of(*parts: Any) -> Any:
             if bits != numpy.finfo(numpy.longdouble).nmant:
                 raise ValueError("longdouble has another format on workers than on your machine: use float64")
             return array_of(kind, data)
+        case "aligned", list(flags), "array" | "scalar" as kind, data:
+            array = array_of("array", data)
+            array = array.view(aligned(array.dtype, iter(flags)))
+            return array if kind == "array" else array[()]
+        case "strings", tuple(shape), list(items), bool(coerces), *missing:
+            return strings_of(shape, items, coerces, missing)
+        case "text", bytes() | str() as text:
+            return numpy.bytes_(text) if isinstance(text, bytes) else numpy.str_(text)
         case "fields", numpy.ndarray() as empty, None, *fields:
             return records_of(empty.dtype, (), fields)[()]
         case "fields", numpy.ndarray() as empty, tuple(shape), *fields:

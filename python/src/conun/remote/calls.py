@@ -1,5 +1,6 @@
 """What tasks of an executor and of joblib run."""
 
+import importlib
 import sys
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -40,3 +41,28 @@ def fit_and_score(function: Callable[..., dict[str, Any]], /, *arguments: Any, *
     """For the sandbox, whose clock does not measure time."""
     result = timed_fit_and_score(function, *arguments, **named)
     return result | {name: float("nan") for name in ("fit_time", "score_time") if name in result}
+
+
+class Overdue(BaseException):
+    """The function's own handlers must not catch it."""
+
+
+def call_in_time(seconds: float, run: Callable[..., list[Any]], *arguments: Any) -> list[Any]:
+    """For joblib's `timeout` in a container. The task's start and its imports do not count."""
+    import signal
+
+    def interrupt(*_: object) -> None:
+        raise Overdue
+
+    handler = signal.signal(signal.SIGALRM, interrupt)
+    try:
+        try:
+            signal.setitimer(signal.ITIMER_REAL, seconds)
+            return run(*arguments)
+        finally:
+            signal.setitimer(signal.ITIMER_REAL, 0)
+    except Overdue:
+        # A statement would choose the larger engine for every job in the sandbox.
+        raise importlib.import_module("multiprocessing").TimeoutError(f"The call took over {seconds:g} s.") from None
+    finally:
+        signal.signal(signal.SIGALRM, handler)

@@ -68,8 +68,6 @@ def taken_apart(value: Any) -> tuple[Any, ...] | None:
 
 def frame_loss(value: Any, parts: tuple[Any, ...]) -> str | None:
     """What the value's parts leave out."""
-    if parts[1] == "column" and not hasattr(value, "_ndarray"):
-        return f"A column of type {value.dtype} arrives as {parts[2].dtype}"
     if parts[1] == "regular" and (type(value.freq) is pandas.DateOffset or "Custom" in type(value.freq).__name__):
         return f"An index arrives without the calendar of its {type(value.freq).__name__}"
     return None

@@ -2,6 +2,7 @@
 
 import abc
 import contextlib
+import functools
 import os
 import pickle
 import random
@@ -9,11 +10,18 @@ import sys
 from collections.abc import Callable
 from typing import IO, Any
 
+from .script_names import note_definition
 from .seeding import NO_SEED, SEED_BYTES, Seeds, read_seeds, seed_generators
 
 FUNCTION = "conun-function.pickle"
 # The program's excerpt of cloudpickle. Under its own name, it would hide the installed package.
 HELPERS = "conun.remote.cloudpickle_excerpt"
+
+# These complete a function or a class, which then has its name.
+FILLERS = {
+    ("cloudpickle.cloudpickle", "_function_setstate"),
+    *[("conun.remote.making", f"fill_{kind}") for kind in ("class", "plain_class", "dataclass", "enum")],
+}
 
 # The function, the objects that inputs refer to, and the random generators.
 Common = tuple[Any, list[Any], list[Any]]
@@ -26,11 +34,17 @@ class Unpickler(pickle.Unpickler):
         self._find = find
 
     def find_class(self, module: str, name: str) -> Any:
-        return super().find_class(HELPERS if module == "cloudpickle.cloudpickle" else module, name)
+        found = super().find_class(HELPERS if module == "cloudpickle.cloudpickle" else module, name)
+        return functools.partial(fill_definition, found) if (module, name) in FILLERS else found
 
     def persistent_load(self, key: Any) -> object:
         assert self._find
         return self._find(key)
+
+
+def fill_definition(fill: Callable[[Any, Any], None], definition: Any, state: Any) -> None:
+    fill(definition, state)
+    note_definition(definition)
 
 
 class Loader(abc.ABC):

@@ -6,6 +6,8 @@ import functools
 import weakref
 from typing import Any
 
+from .script_names import note_definition
+
 _filled: weakref.WeakKeyDictionary[type, set[str]] = weakref.WeakKeyDictionary()
 
 
@@ -84,4 +86,4 @@ def fill_object(value: object, attributes: dict[str, Any]) -> None:
 
 
 def cached(function: Any, options: dict[str, Any]) -> Any:
-    return functools.lru_cache(**options)(function)
+    return note_definition(functools.lru_cache(**options)(function))

@@ -12,6 +12,7 @@ from .capturing import messages, show_all_live
 from .descriptors import Descriptors, flush
 from .journal import Journal
 from .loading import preload
+from .script_names import prefer_fork
 from .writing import writes
 
 ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
@@ -54,6 +55,7 @@ def reserve_stdout() -> int:
 def main(script: str) -> None:
     """A kept process calls it for each task."""
     show_all_live()
+    prefer_fork()
     if notice := os.environ.get("CONUN_NOT_REUSED"):
         messages.add("notice", notice)
     try:

@@ -89,6 +89,9 @@ def scientific_parts(value: Any, encoder: BaseEncoder) -> Parts | None:
 
             if parts := frame_parts(value):
                 loss = frame_loss(value, parts)
+            # numpy has no such type, and the nearest one changes values, such as large integers beside missing ones.
+            if parts and parts[1] == "column" and not hasattr(value, "_ndarray"):
+                return None
             if parts and parts[1] == "frame":
                 columns = zip(value.columns, parts[5:], strict=True)
                 parts = *parts[:5], *[marked_timing(name, one, value.columns) for name, one in columns]
@@ -196,7 +199,12 @@ def nearest_parts(value: Any, encoder: BaseEncoder) -> Parts:
             further = {name: getattr(value, name) for name in getattr(kind, "_extra_fields", ())}
             return "Record", dict(zip(fields, value, strict=True)), further
         case datetime.datetime() | datetime.time() if kind.__module__ == "datetime":
-            encoder.losses[f"A {kind.__name__} arrives with a fixed offset for its {public_name(value.tzinfo)}"] = None
+            # pytz calculates with a fixed offset too. With any other zone that changes, sums would be wrong.
+            zone: Any = value.tzinfo
+            if zone.utcoffset(None) is None and not public_name(zone).startswith("pytz."):
+                advice = "Use zoneinfo.ZoneInfo, or allow_pickle=True with a pool that you trust."
+                raise TypeError(f"A {kind.__name__} in a zone of {public_name(zone)} cannot come back. {advice}")
+            encoder.losses[f"A {kind.__name__} arrives with a fixed offset for its {public_name(zone)}"] = None
             return kind.__name__, str(value)
         case collections.Counter():
             parts = "Counter", dict(value)
@@ -217,7 +225,7 @@ def nearest_parts(value: Any, encoder: BaseEncoder) -> Parts:
         case os.PathLike():
             parts = "Path", os.fspath(value)
         case _:
-            is_typed = public_name(value) in ("numpy.ndarray", "pandas.DatetimeArray")
+            is_typed = public_name(value).startswith(("numpy.", "pandas.")) and hasattr(value, "dtype")
             name = f"{kind.__name__} of type {value.dtype}" if is_typed else kind.__name__
             raise TypeError(
                 f"A {name} cannot come back: return numbers, texts, containers, arrays, frames, "

@@ -11,11 +11,10 @@ from .changes import observer
 from .loading import load_call
 from .parts import Unchecked
 from .preferences import ALLOW_PICKLE, HAS_SECTIONS
-from .values import MARK, Encoder, encoded
+from .values import MARK, Encoder
 from .writing import writes
 
 LAST_FRAMES = 10
-MAX_EXCEPTION_CHARACTERS = 100_000
 _is_prepared = False
 
 
@@ -25,21 +24,14 @@ def own_names() -> set[str]:
     return {name.removesuffix(".py") for name in os.listdir(folder)} | {"__main__"}
 
 
-def described(error: BaseException) -> Any:
-    """Its class, arguments and attributes; with only its message if those cannot be returned."""
-    from .objects import name_of
-
-    kind = type(error)
-    builtin: Any = next(base for base in kind.__mro__ if base.__module__ == "builtins")
-    name = name_of(kind)
+def described(error: Exception, own: set[str]) -> Any:
+    """None if that is not possible, which must not hide the exception's text."""
     try:
-        whole = encoded((*name, builtin.__reduce__(error)[1], vars(error)), own_names())
+        from .raising import description_of
+
+        return description_of(error, own)
     except Exception:
-        whole = None
-    if whole and len(json.dumps(whole)) <= MAX_EXCEPTION_CHARACTERS:
-        return whole
-    # Code that catches the exception may rely on its attributes.
-    return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
+        return None
 
 
 def kept(result: Any) -> tuple[Any, list[bytes]]:
@@ -96,7 +88,7 @@ def main(script: str, redirect: Any = None) -> None:
         try:
             result = observer.call(function, arguments, {})
         except Exception as error:
-            value = described(error)
+            value = described(error, own)
             raise
         encoder = Encoder(own, ALLOW_PICKLE, HAS_SECTIONS)
         try:
