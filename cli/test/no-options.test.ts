@@ -128,12 +128,14 @@ describe("work that is given no option", function () {
 
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {
     const table = await file("marks.csv", "mark,n\nx,1\ny,2\n");
-    const json = await file("json.js", `${READ} if (text[0] === "{") console.log(JSON.parse(text).n);`);
+    const json = await file("json.js", `${READ} console.log(JSON.parse(text).n);`);
+    const filter = await file("filter.js", `${READ} if (!/^[xy],/.test(text)) console.log(text);`);
     expect((await command("job", "estimate", json, table)).stderr).to.contain("as a JSON object (--rows objects)");
     const cells = await command("job", "estimate", await file("picky.wasm", picky), table);
     expect(cells.stderr).to.contain("in this order: mark, n").and.not.contain("(--rows header)");
     expect(cells.stdout).not.to.contain("wrote nothing");
-    const empty = await command("job", "map", json, table, "--rows", "cells");
+    const empty = await command("job", "map", filter, table);
+    expect(empty.stderr).to.contain("in this order: mark, n");
     expect(empty.stderr).to.match(/all 2 tasks that were run locally wrote nothing[\s\S]*Post this job anyway/);
   });
 

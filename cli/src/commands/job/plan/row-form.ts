@@ -3,6 +3,7 @@ import { ConunError, type EstimateOptions, type LoadedProgram, type TaskInput } 
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { doing } from "../../../output/activity.ts";
+import { taskOf } from "../inputs/common-arguments.ts";
 import { cellsNote, type RowForm } from "../inputs/csv.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
@@ -49,13 +50,25 @@ export async function findRowForm(
   /** The first form with which a row has failed, by the program's words. */
   const failed = new Map<string, RowForm>();
   /** @param more Its limits. A row that is still at work when they end it has been read. */
-  const works = async (row: TaskInput, form: RowForm, more: EstimateOptions["limits"]): Promise<boolean> => {
+  const works = async (
+    row: TaskInput,
+    form: RowForm | undefined,
+    more: EstimateOptions["limits"],
+  ): Promise<boolean> => {
     const asked = { limits: more, onMeasuring: showMeasuring(context), signal };
     const { measured } = await conun.estimate(program, [row], asked);
     const words = describeFailures(measured);
-    if (words !== undefined && !failed.has(words)) failed.set(words, form);
+    if (words !== undefined && form !== undefined && !failed.has(words)) failed.set(words, form);
     const [result] = measured?.results ?? [];
     return result === undefined || (outcome(result) === "ok" && result.output.length > 0);
+  };
+  /** A filter that drops the first rows is silent too, and may print a header or an object that it takes for a row. */
+  const mayBeFilter = async (row: TaskInput, form: RowForm): Promise<boolean> => {
+    if ([...failed.values()].includes("cells")) return false;
+    const task = taskOf(row);
+    return (
+      form === "objects" || works({ ...task, stdin: String(task.stdin).replace(/\n.*/s, "\n") }, undefined, limits)
+    );
   };
   const found = await doing(
     out,
@@ -69,7 +82,7 @@ export async function findRowForm(
         const other = await inForm(form).catch(unlessUnfit);
         if (other === undefined) continue;
         for (const row of await firstRows(other, 1))
-          if (await works(row, form, limits)) return { inputs: other, form, how };
+          if ((await works(row, form, limits)) && !(await mayBeFilter(row, form))) return { inputs: other, form, how };
       }
       return undefined;
     },
