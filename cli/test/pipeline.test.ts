@@ -45,6 +45,17 @@ describe("a pipeline's file", () => {
     });
   }
 
+  it("a row that could be the header or a total is refused, with the keys that say which", async () => {
+    await writeFile(folder.path("p.toml"), `csv = "t.csv"\nbudget = 1\n[[step]]\nprogram = "${PRIMES}"\n`);
+    for (const [table, keys] of [
+      ["liver,treated\nlung,control", /header_line = 0.*header_line = 1/s],
+      ["fraction,lane\nnuclear,1\ncytoplasmic,2\ntotal,3", /all_rows = true.*all_rows = false/s],
+    ]) {
+      await writeFile(folder.path("t.csv"), table);
+      expect((await conun(["pipeline", "run", folder.path("p.toml"), "--yes"], folder.env())).stderr).to.match(keys);
+    }
+  });
+
   it("a folder that cannot take the results is refused before anything is posted", async () => {
     await writeFile(folder.path("numbers"), "10\n");
     await writeFile(folder.path("p.toml"), `lines = "numbers"\nbudget = 1\n[[step]]\nprogram = "${PRIMES}"\n`);

@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path";
 import { problemsOf, readToml } from "@conun/cli-kit";
-import type { LoadedProgram, PipelineStep } from "@conun/sdk";
+import { ConunError, type LoadedProgram, type PipelineStep } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
 import { keyOf, refusalOf } from "@conun/sdk/internal/request";
 import { type Conun, recipes } from "@conun/sdk/node";
@@ -118,7 +118,7 @@ export async function readPipeline(
       ...{ excludeFiles: upload.excludeFiles, baseFolder: upload.baseFolder },
     },
     { program: withoutCredentials(first?.program ?? ""), out: upload.out, allowSecret: upload.allowSecret, signal },
-  );
+  ).catch(refuseWithKeys);
   try {
     const read: ReadStep[] = [];
     for (const [place, step] of steps.entries())
@@ -140,6 +140,17 @@ export async function readPipeline(
     await inputs.close();
     throw error;
   }
+}
+
+/** A refused table's hint names options of `job map`, which a pipeline has as keys. */
+function refuseWithKeys(error: unknown): never {
+  if (!(error instanceof ConunError) || error.code !== "USAGE") throw error;
+  const hint = error.hint
+    .replace(/--header-line (\d+)/g, "header_line = $1")
+    .replace("--header-line", "header_line")
+    .replace("--all-rows", "all_rows = true")
+    .replace("--no-all-rows", "all_rows = false");
+  throw hint === error.hint ? error : cliError("USAGE", error.message, { hint });
 }
 
 interface ReadStep {
