@@ -129,6 +129,13 @@ time.sleep(3); open("/tmp/torn", "w"); time.sleep(600)`;
     expect(result.stdout, result.log).to.equal("whole\n");
   });
 
+  it("cannot hide a missing command behind a later save", async () => {
+    const code = `${LOAD}
+if not resumes: print("first", flush=True); os.system("absent-tool"); save(); time.sleep(3)`;
+    const isRefused = (log) => until("its save is refused", () => log().includes("has no current copy"));
+    expect(await interrupted("tainted", code, isRefused)).to.include({ ending: 127, stdout: "first\n" });
+  });
+
   it("starts from the beginning if its output never had a copy", async () => {
     const code = `print(os.listdir("/checkpoint"), flush=True)
 file = open("/checkpoint/db", "w"); open("/tmp/uncopied", "w"); time.sleep(3)`;

@@ -121,7 +121,7 @@ describe("the image of an environment.yml", function () {
   for (const [what, script, code, reason] of [
     ["a missing command", 'echo "reverse: $(rev)"', 127, "a missing command: .*rev: command not found"],
     ["a missing command whose error it discards", "absent 2>/dev/null; true", 127, "absent: command not found"],
-    ["a killed command", "bash -c 'kill -KILL $$'; true", 1, "a killed command"],
+    ["a killed command", `bash -c 'sh -c "kill -KILL \\$\\$"; true'`, 1, "a killed command"],
     ["a process that is left running", "(sleep 600; echo late) &", 1, "left a process running"],
   ]) {
     it(`fails a script that exits with 0 after ${what}`, async () => {

@@ -239,8 +239,6 @@ export class Container {
 
   #watchSaves(checkpoint: TaskCheckpoint, streams: Streams): SaveWatch {
     const frozen = async <T>(work: () => Promise<T>): Promise<T | undefined> => {
-      // A run that resumed from this state would not know that it has to fail.
-      if (streams.failures.failure !== undefined) return undefined;
       const isFrozen = (): boolean => this.#process.isPaused && !this.#process.isEnding;
       this.#isCopying = true;
       try {

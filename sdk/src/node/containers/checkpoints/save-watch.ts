@@ -211,6 +211,9 @@ export class SaveWatch {
   /** @param written The inodes of the files to treat as being written. @returns False if /out is not ready. */
   async #copy(mark: Mark, written?: ReadonlySet<number>): Promise<boolean> {
     const { mounts, pids, streams } = this.#task;
+    streams.pollLog();
+    // A run that resumed from this state would not know that it has to fail.
+    if (streams.failures.failure !== undefined) throw new Error("the task has logged an error that fails it");
     const out = await mark.out.state(mounts, written ?? (await filesBeingWritten(pids())));
     if (out === undefined) return false;
     const saved: (CopyEntry | undefined)[] = [];
