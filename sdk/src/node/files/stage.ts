@@ -69,7 +69,7 @@ export async function stageFiles(
   const local = new TaskFiles({
     selection: new Selection(options),
     onOutside: warnOfFirstLink(options),
-    onResults: (folders) => warn(options, `The inputs have ${describeSkippedResults(folders)}.`),
+    onResults: (folders) => warn(options, `Input folders: ${describeSkippedResults(folders)}.`),
   });
   const { sizes } = local;
   let listed = 0;
