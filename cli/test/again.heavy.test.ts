@@ -1,7 +1,7 @@
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
-import { args, picky } from "../../test/lib/programs.ts";
+import { args, dice, picky } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, startDev } from "./lib/network.ts";
 
@@ -36,6 +36,30 @@ describe("work that is run again", function () {
     await run("picky.wasm");
     expect(await readdir(path("piped"))).to.have.members([".conun-results", "0.out", "index.csv", "earlier-1"]);
     expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
+  });
+
+  it("a pipeline draws another sample for each results folder, and keeps each folder's own", async () => {
+    await writeFile(path("dice.wasm"), dice);
+    const run = async (out: string, more = "") => {
+      await writeFile(path("dice.toml"), `lines = "one"\nbudget = 1\n[[step]]\nprogram = "dice.wasm"\n${more}`);
+      const { code, stdout, stderr } = await command(
+        "pipeline",
+        "run",
+        path("dice.toml"),
+        "--out",
+        path(out),
+        "--output",
+        "json",
+      );
+      expect(code, stderr).to.equal(exitCode.ok);
+      const [{ jobId, seed }] = JSON.parse(stdout).steps;
+      return { jobId, seed, sample: await readFile(path(out, "0.out"), "hex") };
+    };
+    await writeFile(path("one"), "x\n");
+    const first = await run("run1");
+    expect((await run("run2")).sample).not.to.equal(first.sample);
+    expect(await run("run1")).to.eql(first);
+    expect(await run("run3", `seed = ${first.seed}`)).to.eql(first);
   });
 
   it("retry posts what has no result, with the job's own program and each task's arguments", async () => {

@@ -14,6 +14,7 @@ import { wheelOf } from "../../sdk/test/support/wheel.ts";
 import { writeChannel } from "../../test/lib/conda-channel.ts";
 import { volume } from "../../test/lib/volume.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
+import { withoutProcessors } from "../src/commands/job/reuse/identity.ts";
 import { planRerun } from "../src/commands/job/reuse/rerun.ts";
 import { postedOf } from "../src/commands/job/reuse/select.ts";
 import { keyFinder } from "../src/commands/pipeline/key.ts";
@@ -187,7 +188,7 @@ describe("a repeated container job", function () {
         const program = await loadProgram(await buildContainerProgram(script && at(script), options));
         const given = { folder: at("in"), out: at("out"), wait: true, ...job };
         const opened = await openInputs(given, { program: program.name, out: given.out, signal });
-        const plan = await planRerun(context, undefined, program, opened, given);
+        const plan = await planRerun(context, undefined, program, opened, given, job?.seed ?? 0n);
         await finish(given.out, plan);
         return postedOf(plan.tasks);
       }
@@ -207,24 +208,31 @@ describe("a repeated container job", function () {
     });
   }
 
-  it("reuses results that had other threads, with a warning", async () => {
+  it("runs again with other threads or GPUs, also where an earlier release has not recorded them", async () => {
     const [out, folder] = [join(bench.folder(), "out"), folderOf({ a: "" })];
     const image = await baseOf({ file: "" });
     const built = await buildContainerProgram(undefined, { image, command: ["ls"], threads: 4 });
     const { id } = await loadProgram(built);
-    const conun = { attach: async () => ({ spec: { programId: id }, program: async () => built.bytes }) };
+    let stored = async () => built.bytes;
+    const conun = { attach: async () => ({ spec: { programId: id }, program: () => stored() }) };
     const plan = async (resources) => {
-      const notes = [];
-      const noting = { signal, out: { ...context.out, note: (text) => notes.push(text) } };
       const program = await loadProgram({ ...built, bytes: withResources(built.bytes, resources) });
       const inputs = await openInputs({ folder }, { program: program.name, signal });
-      return { ...(await planRerun(noting, conun, program, inputs, { folder, out, wait: true })), notes };
+      return planRerun(context, conun, program, inputs, { folder, out, wait: true }, 0n);
     };
-    await finish(out, await plan({}));
-    const [larger, fewer] = [await plan({ disk: 2 ** 31 }), await plan({ threads: 1 })];
-    expect([larger, fewer].flatMap(({ tasks }) => postedOf(tasks))).to.eql([]);
-    expect(larger.notes.join()).not.to.include("warning");
-    expect(fewer.notes.join()).to.include("computed with --threads 4");
+    const posted = async () => {
+      const counts = [];
+      for (const resources of [{}, { disk: 2 ** 31 }, { threads: 1 }, { gpus: 1 }])
+        counts.push(postedOf((await plan(resources)).tasks).length);
+      return counts;
+    };
+    const first = await plan({});
+    await finish(out, first);
+    expect(await posted()).to.eql([0, 0, 1, 1]);
+    await finish(out, { ...first, command: { ...first.command, program: withoutProcessors(first.command.program) } });
+    expect(await posted()).to.eql([0, 0, 1, 1]);
+    stored = () => Promise.reject(new Error("expired"));
+    expect(await posted()).to.eql([0, 1, 1, 1]);
   });
 });
 

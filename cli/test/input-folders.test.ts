@@ -31,7 +31,7 @@ describe("what a job's inputs include and skip", () => {
     return { contents, notes };
   };
   const failureOf = (source) => opened(source).catch((error) => error);
-  const index = (folder) => new ResultsFolder(path(folder)).writeIndex(indexText([], { reused: new Map() }));
+  const index = (folder) => new ResultsFolder(path(folder)).writeIndex(indexText([], { reused: new Map() }), {});
 
   for (const kind of ["inputs", "folder"]) {
     describe(`with ${kind === "inputs" ? "--inputs" : "a folder"}`, () => {

@@ -90,7 +90,7 @@ describe("a map that is repeated into its results folder", function () {
   it("moves numbered results with their rows, and seeds a new row as the full job would", async () => {
     const first = has(await map("dice", "aabcdefghi", "rolls"));
     const before = await results("rolls");
-    has(await map("dice", "aaZbcdefghi", "full"));
+    has(await map("dice", "aaZbcdefghi", "full", "--seed", first.seed));
     const full = await results("full");
     const second = has(await map("dice", "aaZbcdefghi", "rolls", "--no-wait"), { reused: 10 });
     has(await job("get", second.jobId), { out: path("rolls"), written: 11 });
@@ -99,7 +99,7 @@ describe("a map that is repeated into its results folder", function () {
     has(await job("get", second.jobId, "--out", path("part")), { written: 1 });
     expect(await read("part/02.out")).to.equal(full[2]);
 
-    const exact = ["rolls", "--seed", "0", "--key", "exact"];
+    const exact = ["rolls", "--seed", first.seed, "--key", "exact"];
     const { jobId } = has(await map("dice", "aaZbcdefghi", ...exact), { reused: 3 });
     expect(await results("rolls")).to.eql(full);
     has(await map("dice", "aaZbcdefghi", ...exact), { jobId });
@@ -128,6 +128,31 @@ describe("a map that is repeated into its results folder", function () {
     expect(await results("typo")).to.eql(["a", "b"]);
     has(await map("picky", "cb", "typo"), { reused: 1 });
     expect(await readdir(path("typo/.conun-results"))).to.eql(["record.jsonl"]);
+    expect(await results("typo/earlier-1")).to.eql(["a"]);
+    expect(await read("typo/earlier-1/.conun-results/typo.csv")).to.include("a,a,ok\nb,b,ok");
+  });
+
+  it("moves the last batch's results aside with their inputs, where no map takes them", async () => {
+    const { jobId } = has(await map("picky", "123", "weekly"));
+    expect(has(await map("picky", "5", "weekly")).stderr).to.include(path("weekly/earlier-1"));
+    expect([await results("weekly"), await results("weekly/earlier-1")]).to.eql([["5"], [..."123"]]);
+    expect(await read("weekly/earlier-1/index.csv")).to.include(`\n0.out,1,ok,${jobId}\n1.out,2,ok,${jobId}\n`);
+    const tasksIn = async (folder) => has(await job("estimate", path("picky"), path(folder))).tasks;
+    expect([await tasksIn("weekly"), await tasksIn("weekly/earlier-1")]).to.eql([1, 3]);
+  });
+
+  it("draws another sample for each folder and each run, and repeats one by its seed or key", async () => {
+    const first = has(await map("dice", "a", "run1"));
+    const keyed = has(await map("dice", "a", "run2", "--key", "sample"));
+    has(await map("dice", "a", "run1"), { posted: false, seed: first.seed });
+    has(await job("describe", first.jobId), { seed: first.seed });
+    has(await map("dice", "a", "run3", "--key", "sample"), { jobId: keyed.jobId });
+    const run = () => dev.start("job", "run", path("dice"), "--input", path("rows"), "--yes", "--output", "json");
+    const together = await Promise.all([endOf(run()), endOf(run())]);
+    const [one, other] = together.map(({ stdout }) => JSON.parse(stdout));
+    const repeated = has(await job("run", path("dice"), "--input", path("rows"), "--seed", one.seed));
+    expect([repeated.output === one.output, other.output === one.output]).to.eql([true, false]);
+    expect(await results("run2")).not.to.eql(await results("run1"));
   });
 
   it("posts one job for two equal commands at once, and reuses what an interrupted one has left", async () => {

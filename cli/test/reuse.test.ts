@@ -1,9 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { appendFile, mkdir, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { basename, dirname } from "node:path";
 import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { contentCid, deriveSeed } from "@conun/sdk/storage";
 import { expect } from "chai";
 import fc from "fast-check";
+import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts";
+import { listInputs } from "../src/commands/job/inputs/listing.ts";
 import { applyChange } from "../src/commands/job/record/folder-state.ts";
 import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { inspect, removeResults } from "../src/commands/job/results/own-files.ts";
@@ -154,7 +157,8 @@ describe("the record of a results folder", () => {
       await write(failure("second"));
       expect(await textOf(".failed")).to.equal("second");
       await write(result(0, "right"));
-      expect(await readdir(path())).to.eql(["day1"]);
+      expect(await readdir(path())).to.eql(["day1", "earlier-1", "earlier-2"]);
+      expect([await textOf("earlier-1/.failed"), await textOf("earlier-2/.failed")]).to.eql(["first", "second"]);
     });
 
     it("keeps an edited output, and saves another one beside it", async () => {
@@ -167,7 +171,7 @@ describe("the record of a results folder", () => {
       expect([await textOf(".failed"), await textOf(".failed-2")]).to.eql(["mine", "ENOENT"]);
     });
 
-    it("adds the output to an earlier release's folder, and removes it before a new run", async () => {
+    it("adds the output to an earlier release's folder, and moves it aside before a new run", async () => {
       delete state.entries[0].result.failedOutput;
       await rm(path(".failed"), { recursive: true });
       await (await open(state)).write(failure("first"));
@@ -175,8 +179,78 @@ describe("the record of a results folder", () => {
       await save(state);
       const plan = { tasks: [{ name, input: name, seedIndex: 0 }], state };
       await using _ = await folder().assign({ id: "0x2" }, plan, signal);
-      expect(await textOf(".failed")).to.equal("ENOENT");
+      expect([await textOf(".failed"), await textOf("earlier-1/.failed")]).to.eql(["ENOENT", "first"]);
     });
+  });
+
+  const text = (...parts) => readFile(path(...parts), "utf8");
+
+  it("keeps the files and the log of a failed task that a retry replaces, but not a refuted result", async () => {
+    const writer = await open(stateOf("0.out", "1.out"));
+    await writer.write({ ...result(0, "weights"), code: 1, log: Buffer.from("typo") });
+    await writer.write(result(1, "a lie"));
+    await writer.remove(0);
+    for (const index of [0, 1]) await writer.write(result(index, "right"), true);
+    expect(await readdir(path("earlier-1"))).to.have.members([".stderr", "0.out", "index.csv"]);
+    expect([await text("earlier-1/0.out"), await text("earlier-1/.stderr/0.txt")]).to.eql(["weights", "typo"]);
+    expect(await text("earlier-1/index.csv")).to.include("0.out,,replaced: exit code 1,0x1");
+  });
+
+  it("is not needed to keep edited results, logs and indexes", async () => {
+    const write = async (log) => {
+      const writer = await folder().openWriter(2, ["a", "b"]);
+      for (const index of [0, 1]) await writer.write({ ...result(index, "right"), log: Buffer.from(log) }, true);
+      await folder().writeIndex([log], writer);
+      return writer;
+    };
+    await write("first");
+    expect((await write("first")).earlier.path).to.equal(undefined);
+    for (const name of ["a", "index.csv", ".stderr/1.txt"]) await writeFile(path(name), "mine");
+    const writer = await write("first");
+    for (const name of ["a", "previous-index.csv", ".stderr/1.txt"])
+      expect(await text("earlier-1", name)).to.equal("mine");
+    expect([await text("a"), await text("index.csv")]).to.eql(["right", "first"]);
+    await writeFile(path("b"), "mine too");
+    await writer.remove(1);
+    expect(await text("earlier-1/b")).to.equal("mine too");
+  });
+
+  it("loses no outdated result, whichever rename fails, and brings those of an earlier release to light", async () => {
+    for (let failing = 0, isDone = false; !isDone; failing++) {
+      for (const name of await readdir(path())) await rm(path(name), { recursive: true });
+      const state = stateOf("0.out", "1.out", "2.out", "3.out");
+      const writer = await open(state);
+      for (const [index, output] of [..."abcd"].entries()) await writer.write(result(index, output));
+      state.leftovers.push({ ...state.entries.pop(), name: ".conun-results/outdated.0-3" });
+      await save(state);
+      await rename(path("3.out"), hidden("outdated.0-3"));
+      const plan = { tasks: [{ name: "0.out", seedIndex: 2, reused: state.entries[2] }], state };
+      const assign = async () => (await folder().assign({ id: "0x2" }, plan, signal))[Symbol.asyncDispose]();
+      {
+        let calls = 0;
+        using _ = changedFileFunction(
+          "rename",
+          (real) => (from, to) => (calls++ >= failing ? Promise.reject(systemError("EIO", "rename")) : real(from, to)),
+        );
+        isDone = (await codeOf(assign())) === undefined;
+      }
+      await assign();
+      const moved = (await readdir(path(), { recursive: true })).filter((name) => /^earlier-.*\.out$/.test(name));
+      expect(await Promise.all(moved.map((name) => text(name)))).to.have.members([..."abd"]);
+      for (const name of moved) expect(await text(dirname(name), "index.csv")).to.include(`\n${basename(name)},`);
+      expect(await text("0.out")).to.equal("c");
+      expect((await listInputs(path(), { recursive: true })).names).to.eql(["0.out"]);
+    }
+  });
+
+  it("has the seed 0 if an earlier release wrote it, and none once its results are gone", async () => {
+    const state = stateOf("0.out");
+    state.runs[0].command = { program: "", sources: [], work: "", options: "" };
+    await (await open(state)).write(result(0, "a"));
+    await save(state);
+    expect(await folder().seed(signal)).to.equal(0n);
+    await rm(path("0.out"));
+    expect(await folder().seed(signal)).to.equal(undefined);
   });
 
   it("tells edited, added and lost files in a task's folder", async () => {

@@ -352,10 +352,10 @@ describe("results that are not final", () => {
     const files = await open("a");
     await files.write(result("a lie"));
     await files.write(result("right"));
-    expect([await names(), await content()]).to.deep.equal([["NOT-FINAL-12345678.txt", "a.txt"], "right"]);
+    expect([await names(), await content()]).to.deep.equal([["NOT-FINAL-12345678.txt", "a.txt", "earlier-1"], "right"]);
     await files.write(result("", { code: 1 }));
     await files.end();
-    expect(await names()).to.deep.equal([]);
+    expect(await names(), "without a record, the files may be the user's").to.deep.equal(["earlier-1", "earlier-2"]);
   });
 
   it("a later command warns only of files that change", async () => {

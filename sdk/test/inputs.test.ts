@@ -5,7 +5,7 @@ const PROGRAM = "count.wasm";
 
 /** What a job's tasks read and are called with. */
 async function tasksOf(inputs: Iterable<TaskInput>): Promise<(readonly [string, readonly string[] | undefined])[]> {
-  const { all } = await peekInputs(inputs, 2, PROGRAM);
+  const { all } = await peekInputs(inputs, 2, PROGRAM, 0);
   const tasks: (readonly [string, readonly string[] | undefined])[] = [];
   for await (const task of all) {
     const { stdin, args } = typeof task === "function" ? await task() : task;
@@ -35,7 +35,7 @@ describe("inputs of a job", () => {
         return new Blob([content]).arrayBuffer();
       },
     });
-    const { first } = await peekInputs([file("1"), file("2"), file("3")], 2, PROGRAM);
+    const { first } = await peekInputs([file("1"), file("2"), file("3")], 2, PROGRAM, 0);
     expect([first.length, read]).to.deep.equal([2, 0]);
     expect(await tasksOf([file("1"), { stdin: file("2"), args: ["x"] }, new Blob(["3"])])).to.deep.equal([
       ["1", [PROGRAM]],

@@ -17,7 +17,7 @@ function input(turns: number, bytes = 16): Uint8Array {
 
 async function measure(inputs: readonly TaskInput[], options: EstimateOptions = {}, runtime?: TaskRuntime) {
   const measuring = new Measuring(await loadProgram(mixer, undefined), options, runtime);
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, "mixer");
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, "mixer", 0);
   await measuring.first(first);
   for await (const _ of all);
   return measuring.largest(sizes());

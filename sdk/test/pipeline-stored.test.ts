@@ -12,6 +12,7 @@ import { Bench, failsWith, noise } from "./storage/helpers.ts";
 import { finishedJob } from "./support/finished-job.ts";
 
 const PROGRAM = "sum.wasm";
+const SEED = 2n ** 200n + 7n;
 const TOKEN = "secret";
 
 const bench = new Bench();
@@ -24,7 +25,7 @@ async function bundleOf(job: Job): Promise<string> {
 }
 
 const tasksOf = (inputs: Iterable<Uint8Array | LazyBytes>) =>
-  [...inputs].map((input, index) => seeded(toTask(input, PROGRAM), index, undefined));
+  [...inputs].map((input, index) => seeded(toTask(input, PROGRAM), index, SEED));
 
 describe("outputs that become inputs where they are stored", () => {
   let url: string;
@@ -78,7 +79,7 @@ describe("outputs that become inputs where they are stored", () => {
         expect(stored?.taskCount).to.equal(inputs.length);
         expect(leftOut[1]).to.deep.equal(leftOut[0]);
         const { checkpoint } = stored ?? {};
-        const chunks = typeof checkpoint === "function" ? await checkpoint(PROGRAM) : undefined;
+        const chunks = typeof checkpoint === "function" ? await checkpoint(PROGRAM, SEED) : undefined;
         expect(chunks?.stored.size).to.be.greaterThan(0);
         const { tasksRoot } = await publishInputs(tasksOf(inputs), storage);
         const lazy = tasksOf(read() as Iterable<LazyBytes>);
@@ -102,7 +103,7 @@ describe("outputs that become inputs where they are stored", () => {
     const own = httpStorage({ url, token: TOKEN, fetch: counting });
     const { stored } = await outputSource([job], { storage: own, providers: [] }, {});
     const { checkpoint } = stored ?? {};
-    const chunks = typeof checkpoint === "function" ? await checkpoint(PROGRAM) : undefined;
+    const chunks = typeof checkpoint === "function" ? await checkpoint(PROGRAM, SEED) : undefined;
     expect(chunks?.stored.size).to.be.greaterThan(10);
     expect(received / size).to.be.below(0.2);
   });
@@ -129,7 +130,7 @@ describe("outputs that become inputs where they are stored", () => {
     const { stored } = await outputSource([job], { storage: wrong, providers: [] }, {});
     const { checkpoint } = stored ?? {};
     if (typeof checkpoint !== "function") throw new Error("nothing is joined");
-    await failsWith("STORAGE_WRONG_ROOT", checkpoint(PROGRAM));
+    await failsWith("STORAGE_WRONG_ROOT", checkpoint(PROGRAM, SEED));
   });
 
   it("are joined for those who may store alone, and only in order", async () => {

@@ -64,15 +64,24 @@ describe("the steps of a pipeline", () => {
   it("are found by all that they are made from", async () => {
     const steps = [{ program: "a" }, { program: "b", group: 2 }, { program: "c" }];
     const placed = await place({ "k > a 1": {}, "k > a 1 > b 2": {} }, ...steps);
-    expect(placed.map(({ key }) => key)).to.deep.equal(["k > a 1", "k > a 1 > b 2", "k > a 1 > b 2 > c 1"]);
+    const last = `k > a 1 > b 2 > c 1 seed ${placed[2].step.seed}`;
+    expect(placed.map(({ key }) => key)).to.deep.equal(["k > a 1", "k > a 1 > b 2", last]);
     expect(placed.map(({ job }) => job !== undefined)).to.deep.equal([true, true, false]);
+  });
+
+  it("get a seed of their own from the pipeline's key, and are found with it", async () => {
+    const steps = [{ program: "a" }, { program: "b", from: [] }];
+    const [first, other] = [await place({}, ...steps), await placeSteps(requester({}), steps, { key: "other" })];
+    expect(new Set([...first, ...other].map(({ step }) => step.seed)).size).to.equal(4);
+    const [again] = await place({ [first[0].key]: {} }, ...steps);
+    expect([again.job.id, again.step.seed]).to.eql([first[0].key, first[0].step.seed]);
   });
 
   it("are other ones with other settings, and so are those that read their outputs", async () => {
     const limits = { steps: 2000n, memoryBytes: undefined };
     const placed = await place({ "k > a 1": {}, "k > a 1 > b 1": {} }, { program: "a", limits }, { program: "b" });
     expect(placed.map(({ job }) => job)).to.deep.equal([undefined, undefined]);
-    expect(placed[0]?.key).to.equal("k > a 1 steps 2000");
+    expect(placed[0]?.key).to.match(/^k > a 1 seed \d+ steps 2000$/);
     const [priced] = await place({ "k > a 1": {} }, { program: "a", price: { stepPrice: 7n } });
     expect(priced?.job?.id, "what is posted keeps its price").to.equal("k > a 1");
   });
@@ -106,7 +115,9 @@ describe("the steps of a pipeline", () => {
 
   it("have another key only for settings that change results or privacy", async () => {
     const jobs = { "k > a 1": {}, "k > a 1 > b 1": {} };
-    const keyWith = async (settings) => (await place(jobs, { program: "a" }, { program: "b", ...settings }))[1].key;
+    const keyWith = async (settings) =>
+      (await place(jobs, { program: "a" }, { program: "b", seed: settings.seeding ? undefined : 0, ...settings }))[1]
+        .key;
     const same = { pool: 1, private: false, reads: "stdout", seed: 0n, prepaid: true, checkpoints: {}, tolerance: 0 };
     expect(await keyWith(same)).to.equal("k > a 1 > b 1");
     const others = [{ pool: 1, private: true }, { reads: "/out/a" }, { seed: 7 }, { seeding: "index" }];

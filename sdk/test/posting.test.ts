@@ -39,6 +39,24 @@ describe("posting a job", function () {
     expect(warnings.join()).to.include("keeps the budget, replicas");
   });
 
+  it("draws a seed for each job, repeats a given one, and finds the job of a key that had the seed 0", async () => {
+    const prepare = (options) => conun.prepare(mixer, INPUTS, { budget: con("1"), ...options });
+    const [first, second] = [await prepare(), await prepare()];
+    expect(second.spec.tasksRoot).not.to.equal(first.spec.tasksRoot);
+    expect((await prepare({ seed: first.seed })).spec.tasksRoot).to.equal(first.spec.tasksRoot);
+    const old = await conun.map(mixer, INPUTS, { budget: con("1"), key: "old", seed: 0 });
+    expect(old.seed).to.equal(0);
+    expect((await conun.map(mixer, INPUTS, { budget: con("1"), key: "old" })).id).to.equal(old.id);
+  });
+
+  it("takes the results of an estimate only for a job with its seed", async () => {
+    const { measured } = await conun.estimate(mixer, INPUTS);
+    const prepare = (options) => conun.prepare(mixer, INPUTS, { budget: con("1"), measured, ...options });
+    expect(measured.results).not.to.eql([]);
+    expect(await prepare()).to.deep.include({ seed: measured.seed, tried: measured.results });
+    expect((await prepare({ key: "other seed" })).tried).to.eql([]);
+  });
+
   it("pays from the prepaid balance that the job was prepared with, unless submit says otherwise", async () => {
     await conun.deposit(con("2"));
     const before = await conun.balance();

@@ -1,9 +1,10 @@
 import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { jobSeedOf, peekInputs } from "../src/requester/plan/inputs.ts";
+import { chooseSeed } from "../src/requester/plan/job-seed.ts";
 import { seedingOf } from "../src/requester/submit/key.ts";
 
-async function tasksOf(inputs, seed = undefined, program = "sim.py") {
+async function tasksOf(inputs, seed = 0, program = "sim.py") {
   const tasks = [];
   for await (const task of (await peekInputs(inputs, 2, program, seed)).all) {
     tasks.push(typeof task === "function" ? await task() : task);
@@ -30,7 +31,15 @@ describe("the seeds of a job's tasks", () => {
   it("repeat for the same seed, whatever the program is called and however the input is given", async () => {
     const blobs = numbers(0, 5).map((text) => new Blob([text]));
     expect(await seedsOf(blobs, 7n, "renamed.py")).to.deep.equal(await seedsOf(numbers(0, 5), 7));
-    expect(await seedsOf(blobs, 0)).to.deep.equal(await seedsOf(numbers(0, 5)));
+  });
+
+  it("follow from a new job seed, unless one is given or follows from a key or a measurement", () => {
+    const [one, other] = [`0x${"1".repeat(40)}`, `0x${"2".repeat(40)}`];
+    const keyed = [chooseSeed(one, { key: "a" }), chooseSeed(one, { key: "b" }), chooseSeed(other, { key: "a" })];
+    expect(new Set([...keyed, chooseSeed(one, {}), chooseSeed(one, {})]).size).to.equal(5);
+    expect(chooseSeed(one, { key: "a", measured: { seed: 5n } })).to.equal(keyed[0]);
+    expect(chooseSeed(one, { measured: { seed: 5n } })).to.equal(5n);
+    expect(chooseSeed(one, { seed: 0, key: "a", measured: { seed: 5n } })).to.equal(0);
   });
 
   it("are the tasks' indices on request", async () => {
@@ -56,7 +65,7 @@ describe("the seeds of a job's tasks", () => {
     const tasks = await tasksOf(inputs, 7);
     const [derived, byIndex] = [specOf(tasks), specOf(tasks.map((task, i) => ({ ...task, seed: taskSeed(i) })))];
     expect(await Promise.all([found(derived, 7), found(derived, 8), found(derived, undefined)])).to.deep.equal([
-      ...["derived", undefined, undefined],
+      ...[7, undefined, undefined],
     ]);
     expect(await Promise.all([found(byIndex, undefined), found(byIndex, 7)])).to.deep.equal(["index", undefined]);
   });

@@ -20,6 +20,7 @@ const joinRequest = z.strictObject({
   chunkTasks: z.int().check(z.gte(1)),
   firstTask: whole,
   seeding: z.optional(z.literal("derived")),
+  seed: z.optional(z.string().check(z.refine((text) => /^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n))),
   args: listOf(z.string()),
   bundles: listOf(z.string()),
   inputs: listOf(z.tuple([whole, z.int().check(z.gte(1))])).check(z.minLength(1)),

@@ -3,6 +3,7 @@ import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts"
 
 export { sameName } from "../requester/children/same.ts";
 export { toTask } from "../requester/plan/inputs.ts";
+export { drawSeed, seedOfKey, seedOptions } from "../requester/plan/job-seed.ts";
 export {
   Posting,
   type PostingHooks,

@@ -165,14 +165,15 @@ export class Conun {
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
   async submit(job: Submission, options: SubmitOptions = {}): Promise<Job> {
-    const { spec, hint, tried, comparing } = job;
+    const { spec, hint, seed, tried, comparing } = job;
     const { submitJob } = await onDemand();
     return asOperation(options, () =>
       submitJob(
         this,
         job,
         options,
-        (jobId, follower) => new Job(this.client, this.#storages, { jobId, spec, hint, comparing }, tried, follower),
+        (jobId, follower) =>
+          new Job(this.client, this.#storages, { jobId, spec, hint, seed, comparing }, tried, follower),
       ),
     );
   }
@@ -312,7 +313,7 @@ export class Conun {
    * still has on its way is waited for first.
    */
   async resume(
-    job: Pick<PreparedJob, "spec" | "hint" | "runBudget" | "checkpoints">,
+    job: Pick<PreparedJob, "spec" | "hint" | "seed" | "runBudget" | "checkpoints">,
     options: { signal?: AbortSignal | undefined } = {},
   ): Promise<Job | undefined> {
     const { chainId, deployment } = this.client;
@@ -326,10 +327,10 @@ export class Conun {
 
   /** Whether a job is what {@link map} would post for a program and inputs, which are read and hashed for it. A private job needs its `hint`. */
   async isSameWork(
-    job: Pick<PreparedJob, "spec"> & Partial<Pick<PreparedJob, "hint">>,
+    job: Pick<PreparedJob, "spec" | "seed"> & Partial<Pick<PreparedJob, "hint">>,
     program: Program,
     inputs: TaskInputs,
-    options: Pick<MapOptions, "seed" | "seeding" | "signal"> = {},
+    options: Pick<MapOptions, "seed" | "seeding" | "key" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
     const { client } = job instanceof Job ? job : this;

@@ -18,6 +18,7 @@ import type { JobState } from "../protocol/state.ts";
 import type { Guarantee } from "../runtimes/guarantee.ts";
 import type { Executable, ProgramTraits } from "../runtimes/runtime.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
+import type { JobSeed } from "../storage/publish/seeds.ts";
 import type { InputsReader } from "../storage/read/inputs.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./local/measure.ts";
@@ -54,6 +55,7 @@ export type { Cancelled, GatherOptions, ResultsOptions, Settled, WaitOptions };
 
 type Posted = Omit<PostedJob, "log"> &
   Partial<Pick<PostedJob, "log">> & {
+    readonly seed?: JobSeed | undefined;
     readonly comparing?: Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> | undefined;
   };
 
@@ -66,6 +68,8 @@ export class Job {
   readonly spec: JobSpec;
   /** URI of its manifest. */
   readonly hint: string;
+  /** The `seed` that repeats its random numbers. The chain does not record it, so only the call that posts the job knows it. */
+  readonly seed: JobSeed | undefined;
   readonly #client: Client;
   readonly #storages: Storages | undefined;
   readonly #posted: Posted;
@@ -92,6 +96,7 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
+    this.seed = posted.seed;
     const watchLeases = async () => (await import("./on-demand.ts")).lab.watchLeases(client);
     this.#tracker = new JobTracker(client, posted, watchLeases, async (options) => {
       const mayBeStopped = this.#data.isRequester && hasMembers(client.deployment);

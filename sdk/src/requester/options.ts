@@ -4,6 +4,7 @@ import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import type { SecretOptions } from "../scripts/secrets.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
+import type { JobSeed } from "../storage/publish/seeds.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
 import type { Measurement, MeasuringProgress } from "./local/measure.ts";
 import type { StreamLink } from "./track/stream-link.ts";
@@ -112,8 +113,9 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
    */
   readonly resolver?: "votes" | "proofs" | Address | undefined;
   /**
-   * A whole number below 2^256 from which, with each task's index and input, the tasks' random streams are derived; 0.
-   * The same seed and inputs give the same results, and another seed gives a new sample.
+   * A whole number below 2^256 from which, with each task's index and input, the tasks' random streams are derived.
+   * The same seed and inputs give the same results. By default, each job or stream gets a new seed, which its `seed` holds.
+   * With a `key`, the default follows from that key and the account.
    */
   readonly seed?: bigint | number | undefined;
   /** In place of `seed`: each task's seed is its index, as in the first releases. All such jobs share their random streams. */
@@ -215,8 +217,14 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   readonly onProgramStored?: ((bytes: number) => void) | undefined;
   /** Called while inputs are stored. */
   readonly onStored?: ((progress: InputsProgress) => void) | undefined;
-  /** Goes on where storing the same inputs was interrupted before, or takes what finds that out for a program's name. */
-  readonly checkpoint?: InputsCheckpoint | ((program: string) => Promise<InputsCheckpoint | undefined>) | undefined;
+  /**
+   * Goes on where storing the same inputs was interrupted before, or takes what finds that out for a program's name and a seed.
+   * Inputs are stored with their seeds, so this needs a `seed` or a `key`.
+   */
+  readonly checkpoint?:
+    | InputsCheckpoint
+    | ((program: string, seed: JobSeed) => Promise<InputsCheckpoint | undefined>)
+    | undefined;
 }
 
 /** As {@link JobOptions}; if the budget is left out, it is what an estimate suggests. */

@@ -69,6 +69,8 @@ export interface OutputsJoin {
   readonly firstTask: number;
   /** "derived": each task's seed depends on its input and index, as in a posted job. By default it is the index. */
   readonly seeding?: "derived" | undefined;
+  /** The job seed from which they are derived, in decimal. By default it is 0. */
+  readonly seed?: string | undefined;
   /** Arguments of each task. */
   readonly args: readonly string[];
   /** CIDs of outputs bundles. */

@@ -1,5 +1,5 @@
 import { roughCon, withoutCursor } from "@conun/cli-kit";
-import { describeError, type Job, type LoadedProgram, type TaskResult } from "@conun/sdk";
+import { describeError, type LoadedProgram, type TaskResult } from "@conun/sdk";
 import { keyOf } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
@@ -29,6 +29,7 @@ import { NOT_POSTED, type OwnResult, ownName } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
+import { rememberInputTexts } from "./record/input-texts.ts";
 import { namesOf } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
@@ -50,7 +51,9 @@ import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
 import { postedOf } from "./reuse/select.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
+import type { HeldSeed } from "./submit/drawn-seed.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
+import { chooseSeed } from "./submit/job-seed.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 
@@ -86,21 +89,25 @@ export async function mapCommand(
     const failed = (error: unknown): never => {
       throw postingFailed(context, conun, error);
     };
-    const prepare = async (): Promise<PreparedMap> =>
-      prepareMap(context, conun, program, await load(conun), opened, options);
-    const { inputs, form, plan, posted } = await prepare().catch(failed);
+    const stage = async (): Promise<StagedMap> => stageMap(context, conun, program, await load(conun), opened, options);
+    const staged = await stage().catch(failed);
+    await using seed = staged.seed;
+    const { inputs, form } = staged.formed;
+    const { plan, posted } = await prepareMap(context, conun, staged, options).catch(failed);
+    const seeded = { seed: String(seed.value) };
     const remember = async (id: string): Promise<void> => {
       const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
       const names = plan === undefined && { names: inputs.files };
       const samples = await sampleNames(inputs);
-      await updateRecord(id, { ...namesOf(program, options), inputs: source, samples, ...names });
+      await updateRecord(id, { ...namesOf(program, options), inputs: source, samples, ...names, ...seeded });
+      await rememberInputTexts(id, inputs);
       if (options.join !== undefined) await rememberTable(id, options.join, inputs.rows);
     };
     const takeOwn = (results: readonly OwnResult[]): Promise<void> =>
       writeUnposted(context, conun.client, results, { plan, inputs, options, remember });
     if (posted.inputs.count === 0) return await takeOwn([]);
 
-    await using assignment = new Assignment(plan, context.signal);
+    await using assignment = new Assignment(plan, context);
     const onSending = (id: string): Promise<void> => assignment.assign(id);
     const order = { ...posted, options, table: options.join, takeOwn, mayPostEarly: options.wait, onTrial, onSending };
     const job = await postJob(context, conun, order, bar).catch(failed);
@@ -121,38 +128,55 @@ export async function mapCommand(
     const guarantee = await job.guarantee(context).catch(() => undefined);
     const into = plan?.out === undefined ? "" : ` --out ${argumentText(plan.out)}`;
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${wordsFor(context).job(job.id)}${into}`;
-    context.out.result({ ok: true, jobId: job.id, detached: true, guarantee, reused: posted.reused }, text);
+    context.out.result({ ok: true, jobId: job.id, ...seeded, detached: true, guarantee, reused: posted.reused }, text);
     // A folder waits for the job, so the same command resumes it.
     if (plan?.out === undefined) await forgetJob(job.id);
   });
 }
 
-interface PreparedMap extends Formed {
-  readonly plan: RerunPlan | undefined;
-  /** The tasks that have to run. */
-  readonly posted: Pick<JobOrder, "program" | "inputs" | "rows" | "out" | "reused" | "indexes">;
+interface StagedMap {
+  readonly formed: Formed;
+  readonly program: LoadedProgram;
+  readonly all: MapInputs;
+  readonly seed: HeldSeed;
 }
 
-async function prepareMap(
+async function stageMap(
   context: Context,
   conun: Conun,
   place: string,
   loaded: LoadedProgram,
   opened: MapInputs,
   options: MapCommandOptions,
-): Promise<PreparedMap> {
+): Promise<StagedMap> {
   const formed = await findRowForm(context, conun, loaded, opened, options);
   const { program, inputs: all } = await stageInputs(context, conun, place, loaded, formed.inputs, options);
-  const plan = await planRerun(context, conun, program, all, options);
-  const inputs = plan === undefined ? all : await postedInputs(all, plan.tasks, program.name, options.seed);
+  const isWritten = options.out !== undefined && (options.wait || new ResultsFolder(options.out).hasRecord());
+  const out = isWritten ? options.out : undefined;
+  return { formed, program, all, seed: await chooseSeed(context, conun, { program, inputs: all, options, out }, out) };
+}
+
+interface PreparedMap {
+  readonly plan: RerunPlan | undefined;
+  /** The tasks that have to run. */
+  readonly posted: Pick<JobOrder, "program" | "inputs" | "rows" | "out" | "reused" | "indexes" | "seed">;
+}
+
+async function prepareMap(
+  context: Context,
+  conun: Conun,
+  { program, all, seed }: StagedMap,
+  options: MapCommandOptions,
+): Promise<PreparedMap> {
+  const plan = await planRerun(context, conun, program, all, options, seed.value);
+  const inputs = plan === undefined ? all : await postedInputs(all, plan.tasks, program.name, seed.value);
   // An interrupted posting is stored under the path that the folder had then.
   const { postedFor = plan?.out } = plan?.resumed === undefined ? {} : await readRecord(plan.resumed);
   const out = postedFor ?? (options.wait ? options.out : undefined);
   const reused = plan?.state && all.count - inputs.count;
   return {
-    ...formed,
     plan,
-    posted: { program, inputs, rows: inputs.rows, out, reused, indexes: plan && postedOf(plan.tasks) },
+    posted: { program, inputs, rows: inputs.rows, seed, out, reused, indexes: plan && postedOf(plan.tasks) },
   };
 }
 
@@ -182,14 +206,15 @@ export async function runCommand(context: Context, program: string, given: RunCo
     }
     requireAllOk(results);
   };
-  const post = async (): Promise<Job | undefined> => {
-    const { program: loaded, inputs } = await stageInputs(context, conun, program, await load(conun), single, options);
-    const order = { program: loaded, inputs, options, out: undefined, takeOwn };
-    return postJob(context, conun, order, inputsBar(context)).finally(() => forgetCheckpoint(inputs, loaded.name));
-  };
-  const job = await post().catch((error: unknown) => {
+  const failed = (error: unknown): never => {
     throw postingFailed(context, conun, error);
-  });
+  };
+  const stage = async () => stageInputs(context, conun, program, await load(conun), single, options);
+  const order = { ...(await stage().catch(failed)), options, out: undefined, takeOwn };
+  await using seed = await chooseSeed(context, conun, order).catch(failed);
+  const job = await postJob(context, conun, { ...order, seed }, inputsBar(context))
+    .finally(() => forgetCheckpoint(order.inputs, order.program.name))
+    .catch(failed);
   if (job === undefined) return;
   context.out.note(`job ${wordsFor(context).job(job.id)}`);
   await updateRecord(job.id, namesOf(program, options));
@@ -204,7 +229,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
     const ok = outcome(result) === "ok" && disputed === undefined;
     const logged = summary.logged && (await loggedIn(job.id, summary));
     const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked, assurance, audits };
-    context.out.result({ ok, jobId: job.id, ...shown, logged, ...checks, spent, refunded }, "");
+    context.out.result({ ok, jobId: job.id, seed: seed.value, ...shown, logged, ...checks, spent, refunded }, "");
   } else if (words.isLab) {
     context.out.note(`${words.ending(outcome(result))}, used ${usedText(summary)}`);
   } else {

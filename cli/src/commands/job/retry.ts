@@ -30,7 +30,7 @@ import { postingFailed, writeResults } from "./results/collect.ts";
 import { replacedTasks } from "./results/coverage.ts";
 import type { ResultWriter } from "./results/results.ts";
 import { refreshReused } from "./reuse/earlier-jobs.ts";
-import { programIdentity } from "./reuse/identity.ts";
+import { programIdentity, withProcessors } from "./reuse/identity.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
@@ -83,11 +83,13 @@ export async function retryCommand(
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${wordsFor(context).job(again.id)}`);
+    const first = record.command?.program;
+    const kept = first === undefined || program.traits.isDeterministic ? first : withProcessors(first, program.bytes);
     await updateRecord(again.id, {
       program: mended === undefined ? record.program : programName(mended, asked),
       name,
-      programIdentity:
-        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, chosen),
+      seed: record.seed,
+      programIdentity: mended === undefined && asked.mount === undefined ? kept : programIdentity(program, chosen),
     });
     await updateRecord(job.id, { folder: resolve(out) });
     for (const index of indexes) await writer.remove(index);

@@ -35,6 +35,7 @@ import { type SaveOptions, savingFolder } from "./stream-files.ts";
 import { base64Of } from "./stream-output.ts";
 import { watchReader } from "./stream-reader.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
+import { chooseSeed } from "./submit/job-seed.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { type RunSettings, showRun } from "./track/run.ts";
@@ -95,7 +96,8 @@ export async function streamCommand(given: Context, program: string, options: St
       mayPostEarly,
       onTrial,
     };
-    const job = await postJob({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
+    await using seed = await chooseSeed(context, conun, order);
+    const job = await postJob({ ...context, yes }, conun, { ...order, seed }, bar).catch((error: unknown) => {
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
@@ -118,11 +120,8 @@ export async function streamCommand(given: Context, program: string, options: St
       await forgetCheckpoint(inputs, program);
     };
     if (link !== undefined) {
-      isComplete = await appendTo(
-        given,
-        { conun, program: staged, first: job, link, reader, saveIn, announce },
-        options,
-      );
+      const parts = { conun, program: staged, first: job, link, reader, saveIn, announce };
+      isComplete = await appendTo(given, parts, { ...options, seed: seed.value });
       return;
     }
     await announce();

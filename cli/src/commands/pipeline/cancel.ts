@@ -8,6 +8,7 @@ import { confirmSpending } from "../job/plan/confirm.ts";
 import { NOT_STOPPED } from "../job/settle/cancel.ts";
 import { NO_UPLOAD, readPipeline } from "./file.ts";
 import { otherRunning, removeRunning } from "./running-jobs.ts";
+import { latestSteps } from "./seed.ts";
 import { requestStop } from "./stop-request.ts";
 
 /** `conun pipeline cancel FILE`: closes the jobs of all steps, and keeps further steps from starting. */
@@ -17,11 +18,12 @@ export async function cancelCommand(
   { now }: { readonly now?: boolean },
 ): Promise<void> {
   const { signal, out } = context;
-  const { inputs, findKey, load } = await readPipeline(context, path, NO_UPLOAD);
+  const { inputs, findKey, load, out: folder } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
-  const steps = await load(conun);
-  const key = await findKey(conun, steps);
+  const unseeded = await load(conun);
+  const key = await findKey(conun, unseeded);
+  const steps = await latestSteps({ steps: unseeded, key, out: folder });
   if (context.dryRun) {
     const jobs = (await conun.pipelineJobs(steps, { key, signal })).flat().map(({ id }) => id);
     for (const { id } of await otherRunning(path, conun, jobs, signal)) jobs.push(id);

@@ -11,7 +11,7 @@ import { assuranceText, evidenceText, forgeriesText } from "../job/results/summa
 
 /** What a step cost, and what stands behind its results. The counts are there if this command has checked it. */
 export interface StepReport
-  extends Pick<PipelineStage, "spent" | "leftOut">,
+  extends Pick<PipelineStage, "spent" | "leftOut" | "seed">,
     Partial<Pick<RunSummary, "checked" | "assurance" | "audits" | "verdicts" | "forgeries" | "logged">> {
   /** From 1. */
   readonly step: number;
@@ -20,8 +20,9 @@ export interface StepReport
   readonly evidence: string;
 }
 
-/** Keeps a step's evidence for later commands, which do not check it again once another step has read it. */
-export async function recordEvidence({ job, summary }: PipelineStage, words = MARKET_WORDS): Promise<void> {
+/** Keeps a step's seed and evidence for later commands, which do not check it again once another step has read it. */
+export async function recordEvidence({ job, summary, seed }: PipelineStage, words = MARKET_WORDS): Promise<void> {
+  if (seed !== undefined) await updateRecord(job.id, { seed: String(seed) });
   if (summary === undefined) return;
   const texts = [evidenceText(summary), forgeriesText(summary.forgeries, words) ?? []];
   await updateRecord(job.id, { evidence: texts.flat().join("; "), assurance: assuranceText(summary) });
@@ -66,5 +67,15 @@ export async function reportStep(context: Context, place: number, stage: Pipelin
     verdicts: summary.verdicts,
     forgeries: summary.forgeries,
   };
-  return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts, ...(logged && { logged }) };
+  return {
+    step,
+    jobId: job.id,
+    seed: stage.seed,
+    spent,
+    leftOut,
+    guarantee,
+    evidence,
+    ...counts,
+    ...(logged && { logged }),
+  };
 }

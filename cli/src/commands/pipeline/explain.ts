@@ -9,6 +9,7 @@ import { readRecord } from "../job/record/record.ts";
 import { outcome } from "../job/results/results.ts";
 import { evidenceOf } from "./evidence.ts";
 import { NO_UPLOAD, readPipeline } from "./file.ts";
+import { latestSteps } from "./seed.ts";
 
 interface Step {
   readonly step: number;
@@ -27,13 +28,14 @@ interface Step {
 /** `conun pipeline explain FILE`: where each step stands. */
 export async function explainCommand(context: Context, path: string): Promise<void> {
   const { signal, out } = context;
-  const { steps, names, inputs, findKey, load } = await readPipeline(context, path, NO_UPLOAD);
+  const { steps, names, inputs, findKey, load, out: folder } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const found: Step[] = [];
   const waiting: string[] = [];
-  const loaded = await load(conun);
-  const key = await findKey(conun, loaded);
+  const unseeded = await load(conun);
+  const key = await findKey(conun, unseeded);
+  const loaded = await latestSteps({ steps: unseeded, key, out: folder });
   const placed = await (await pipelines()).inspectPipeline(conun, loaded, { key, signal });
   for (const [place, { job, retries, spent }] of placed.entries()) {
     const step = { step: place + 1, program: names[place], from: (steps[place]?.from ?? []).map((one) => one + 1) };

@@ -18,6 +18,7 @@ import { showMeasuring } from "../job/plan/measuring.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
+import { earlierText } from "../job/results/earlier.ts";
 import { ResultsFolder } from "../job/results/folder.ts";
 import { requireOwnIndex } from "../job/results/index-file.ts";
 import { checkFolder } from "../job/results/results.ts";
@@ -30,6 +31,7 @@ import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { addRunning, removeRunning } from "./running-jobs.ts";
 import { savedResults } from "./saved.ts";
+import { stepsForRun } from "./seed.ts";
 import { watchForStop } from "./stop-request.ts";
 
 type Checking = Pick<WaitingOptions, "check" | "confidence" | "maxCoins">;
@@ -67,8 +69,9 @@ export async function runCommand(
     if (quorumSteps.length > 0) {
       out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
     }
-    const loaded = await pipeline.load(conun);
-    const key = await pipeline.findKey(conun, loaded);
+    const unseeded = await pipeline.load(conun);
+    const key = await pipeline.findKey(conun, unseeded);
+    const { steps: loaded, save } = await stepsForRun(conun, { steps: unseeded, key, out: target }, context.signal);
     if (!given.reuseMounted) await refuseMountedResults(context, conun, loaded, key);
     if (context.dryRun) {
       const check = { share: given.check, confidence: given.confidence };
@@ -80,6 +83,7 @@ export async function runCommand(
       return;
     }
     await confirmSpending(context, `Run ${what}?`);
+    await save();
     const stoppable = { ...context, signal: AbortSignal.any([context.signal, stop.signal]) };
     const { stages, stopped } = await runSteps(stoppable, conun, { ...pipeline, key }, loaded, {
       ...given,
@@ -282,7 +286,7 @@ async function writeEnds(
     const tasks = Number(job.spec.taskCount);
     await updateRecord(job.id, { names: Array.from({ length: tasks }, (_, task) => `${task}.out`) });
     const aside = named === undefined ? undefined : await new ResultsFolder(named).moveEarlier(job.id);
-    if (aside !== undefined) context.out.note(`the results of an earlier run are now in ${aside}`);
+    if (aside !== undefined) context.out.note(earlierText(aside));
     const folder = named ?? folderOf(job.id);
     collected.push({
       step: step + 1,

@@ -1,3 +1,4 @@
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Replay } from "./replay.ts";
 
 /** What some tasks needed when they were run here: the first ones, and that with the largest input. */
@@ -22,6 +23,8 @@ export interface Measurement {
   readonly failures?: readonly FailedTask[];
   /** What the tasks gave, but for those that were cut short. */
   readonly results?: readonly TriedTask[];
+  /** The job seed of the estimate, unless all its tasks had their own. A job with another seed has other results. */
+  readonly seed?: JobSeed | undefined;
   /** The tasks that still run, if the job is to be posted before they end. `cut` is true then. */
   readonly trial?: Trial;
   /** How tasks are cut, if one outlasted the trial and the job runs with checkpoints. `cut` is true then. */

@@ -1,4 +1,4 @@
-import { parseInputRegion, taskSeed } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";
@@ -167,14 +167,14 @@ async function inputsOf(
     };
   }
   const read = await inputs();
-  const isByIndex = (await seedingOf(job.spec, { name: program }, read(), { ...step, signal })) === "index";
+  const found = await seedingOf(job.spec, { name: program }, read(), { ...step, signal });
   return async function* () {
     let [index, at] = [0, 0];
     for await (const input of read()) {
       const [first = Number.POSITIVE_INFINITY, end = 0] = spans[at] ?? [];
       if (index >= first) {
-        const task = isByIndex ? toTask(input, program) : seeded(toTask(input, program), index, jobSeedOf(step));
-        yield { seed: taskSeed(index), ...(typeof task === "function" ? await task() : task) };
+        const task = seeded(toTask(input, program), index, found ?? jobSeedOf(step));
+        yield typeof task === "function" ? await task() : task;
         if (index + 1 === end) at++;
       }
       index++;

@@ -1,5 +1,6 @@
 import type { JobId } from "../../protocol/primitives.ts";
 import type { SecretOptions } from "../../scripts/secrets.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Cancelled, Job } from "../job.ts";
 import type { JobOptions, MapOptions, Repost } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
@@ -55,6 +56,8 @@ export interface PipelineOptions
 export interface PipelineStage {
   /** Its `results` include those that were corrected here, and those of tasks that were posted again. */
   readonly job: Job;
+  /** The `seed` that repeats the random numbers of the step. */
+  readonly seed?: JobSeed | undefined;
   /** Wei that left the budget. */
   readonly spent: bigint;
   /** Tasks of the steps before whose outputs it did not get, because one of their group failed. */

@@ -1,4 +1,5 @@
 import { isPrivate } from "../../private/spec.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions } from "../options.ts";
@@ -16,7 +17,7 @@ export interface OutputSource {
 }
 
 /** With the options of the job that reads them. */
-export type SourceOptions = JoinOptions & Pick<EstimateOptions, "seed" | "seeding" | "private">;
+export type SourceOptions = JoinOptions & Pick<EstimateOptions, "seeding" | "private">;
 
 /**
  * Finds the outputs of jobs that were run to their end. Where the storage cannot make inputs of them they are read and stored here.
@@ -30,13 +31,13 @@ export async function outputSource(
 ): Promise<OutputSource> {
   const { group = 1, reads = "stdout", signal, onLeftOut } = joining;
   checkGroup(group);
-  // Storage joins what accepted results printed, unencrypted and with the default seed.
-  const isPlain = reads === "stdout" && !(joining.seed || joining.seeding || joining.private);
+  // Storage joins what accepted results printed, unencrypted and with derived seeds.
+  const isPlain = reads === "stdout" && !(joining.seeding || joining.private);
   const isStored = jobs.every((job) => !(job instanceof StepJob || isPrivate(job.spec)));
   const stored = isPlain && isStored ? await StoredOutputs.find(jobs, storages, group, signal) : undefined;
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);
   if (stored.count === 0) throw nothingLeft(jobs);
-  const checkpoint = (program: string) => stored.join(program, signal);
+  const checkpoint = (program: string, seed: JobSeed) => stored.join(program, seed, signal);
   return { read: () => stored.inputs(), stored: { taskCount: stored.count, checkpoint } };
 }

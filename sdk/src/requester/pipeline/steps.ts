@@ -8,6 +8,8 @@ import { againKey, retryKey, trialKey } from "../children/keys.ts";
 import type { Job } from "../job.ts";
 // Through this file, bundlers split the SDK's entry into fewer parts.
 import { saltOf } from "../on-demand.ts";
+import { jobSeedOf } from "../plan/inputs.ts";
+import { seedOfKey } from "../plan/job-seed.ts";
 import { planSpace } from "../plan/plan.ts";
 import { hasRefuted } from "../track/progress.ts";
 import type { Finder } from "./options.ts";
@@ -29,14 +31,19 @@ export async function placeSteps(
   const { key, signal } = options;
   checkSteps(steps, options);
   const placed: PlacedStep[] = [];
-  for (const [place, step] of steps.entries()) {
-    const sources = sourcesOf(step, place);
-    const program = await conun.load(step.program, signal);
+  for (const [place, given] of steps.entries()) {
+    const sources = sourcesOf(given, place);
+    const program = await conun.load(given.program, signal);
     const before = sources.map((source) => placed[source] as PlacedStep);
-    const path = `${joinKeys(key, before)} > ${program.id} ${step.group ?? 1}${identityOf(step)}`;
+    const origin = `${joinKeys(key, before)} > ${program.id} ${given.group ?? 1}`;
     const isReady = before.every((source) => postedJobOf(source) !== undefined);
-    const found = isReady ? await findJob(conun, path, step, signal) : { key: path + settingsOf(step) };
-    const one = { step, program, sources, job: undefined, isVoid: false, voided: [], ...found };
+    const find = async (step: PipelineStep): Promise<FoundStep> => {
+      const path = origin + identityOf(step);
+      return { step, ...(isReady ? await findJob(conun, path, step, signal) : { key: path + settingsOf(step) }) };
+    };
+    const found = await findSeeded(given, seedOfKey(conun.client.address, origin), find);
+    const { step } = found;
+    const one = { program, sources, job: undefined, isVoid: false, voided: [], ...found };
     const own = postedJobOf(one);
     const others = own && (await findOthers(conun, own, one.key, signal));
     const trialKeyOf = (attempt: number): string => trialKey(saltOf(signing(conun.client).address, one.key), attempt);
@@ -45,6 +52,21 @@ export async function placeSteps(
     placed.push({ ...one, trials, again: [], retries: [], reposts: [], ...others });
   }
   return placed;
+}
+
+type FoundStep = Pick<PlacedStep, "step" | "key"> & Partial<PlacedStep>;
+
+/** Gives a step without a seed the one that follows from its key. If an earlier release has posted it, it keeps the seed 0. */
+async function findSeeded(
+  step: PipelineStep,
+  seed: bigint,
+  find: (step: PipelineStep) => Promise<FoundStep>,
+): Promise<FoundStep> {
+  if (jobSeedOf(step) !== undefined) return find(step);
+  const seeded = await find({ ...step, seed });
+  if (seeded.job !== undefined) return seeded;
+  const earlier = await find(step);
+  return earlier.job === undefined ? seeded : { ...earlier, step: earlier.isVoid ? { ...step, seed: 0n } : step };
 }
 
 function joinKeys(first: string, before: readonly PlacedStep[]): string {

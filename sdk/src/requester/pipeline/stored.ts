@@ -4,7 +4,7 @@ import { storageError } from "../../storage/errors.ts";
 import { joinedOutputs } from "../../storage/outputs/join.ts";
 import { ChunkPlan } from "../../storage/publish/chunk-plan.ts";
 import { regionBytes } from "../../storage/publish/regions.ts";
-import { deriveSeed } from "../../storage/publish/seeds.ts";
+import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import type { InputsCheckpoint, InputsChunk } from "../../storage/publish/uploads.ts";
 import type { OutputsJoin } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
@@ -83,7 +83,7 @@ export class StoredOutputs {
    * @returns What spares storing them; undefined where the storage cannot make them.
    * @throws StorageError `STORAGE_WRONG_ROOT` if it made something else of the outputs.
    */
-  async join(program: string, signal?: AbortSignal): Promise<InputsCheckpoint | undefined> {
+  async join(program: string, seed: JobSeed, signal?: AbortSignal): Promise<InputsCheckpoint | undefined> {
     const made = await ifAble(signal, async () => {
       const plan = new ChunkPlan();
       const argsBytes = new TextEncoder().encode(program).length + 1;
@@ -91,10 +91,11 @@ export class StoredOutputs {
       const { chunkTasks } = plan;
       const stored = new Map<number, InputsChunk>();
       for (const part of this.#parts(chunkTasks)) {
-        const chunks = await this.#joiner.joinOutputs({ ...part, args: [program], seeding: "derived" }, { signal });
+        const join = { ...part, args: [program], seeding: "derived", seed: String(seed) } as const;
+        const chunks = await this.#joiner.joinOutputs(join, { signal });
         for (const chunk of chunks) stored.set(stored.size, chunk);
       }
-      return { chunkTasks, stored, onChunk: () => undefined };
+      return { seed, chunkTasks, stored, onChunk: () => undefined };
     });
     if (made !== undefined) await this.#check(made, program, signal);
     return made;
@@ -154,7 +155,7 @@ export class StoredOutputs {
   }
 
   /** Compares one input, whichever, with the outputs that it should be made of. */
-  async #check({ chunkTasks, stored }: InputsCheckpoint, program: string, signal?: AbortSignal): Promise<void> {
+  async #check({ seed, chunkTasks, stored }: InputsCheckpoint, program: string, signal?: AbortSignal): Promise<void> {
     const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
     const index = random % this.count;
     const [group, chunk] = [this.#groups[index], stored.get(Math.floor(index / chunkTasks))];
@@ -162,7 +163,7 @@ export class StoredOutputs {
       const made = decodeInputsChunk(await this.#storages.storage.get(chunk.cid, { maxBytes: chunk.size, signal }));
       const root = toHex(chunkRoot({ taskCount: this.count, chunkTasks }, inputRoots(made)));
       const task = { stdin: await this.#read(group, signal), args: [program] };
-      const expected = inputRegion({ ...task, seed: deriveSeed(task, index) });
+      const expected = inputRegion({ ...task, seed: deriveSeed(task, index, seed) });
       const input = made[index % chunkTasks];
       const isEqual = input?.length === expected.length && input.every((byte, i) => byte === expected[i]);
       if (isEqual && root === chunk.root) return;

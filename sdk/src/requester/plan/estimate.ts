@@ -12,7 +12,8 @@ import type { EstimateOptions } from "../options.ts";
 import { warn } from "../request/accept.ts";
 import { checksFor } from "../verify/confidence.ts";
 import type { CostEstimate } from "./cost.ts";
-import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
+import { peekInputs, type TaskInputs } from "./inputs.ts";
+import { chooseSeed } from "./job-seed.ts";
 import { auditRateOf } from "./judge.ts";
 import { MEASURED_TASKS } from "./measuring.ts";
 import { noticesOf, type PlanNotice } from "./notices.ts";
@@ -85,7 +86,8 @@ export async function estimateJob(
     options.private === true
       ? await (await import("../../private/index.ts")).getJobReaders(client, Number(options.pool), signal)
       : undefined;
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, jobSeedOf(options));
+  const seed = chooseSeed(client.address, options);
+  const { first, all, sizes, usesJobSeed } = await peekInputs(inputs, MEASURED_TASKS, program.name, seed);
   const measuring = measuringFor(client, program, options, chain);
   await measuring.first(first);
   const most = options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT);
@@ -122,7 +124,7 @@ export async function estimateJob(
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
     ...(options.confidence !== undefined && { checksPerWorker: checksFor(options.confidence) }),
-    measured,
+    measured: measured && usesJobSeed() ? { seed, ...measured } : measured,
     gas: { units, cost: units * (fees.gasPrice ?? 0n) },
     spec,
   };

@@ -113,6 +113,8 @@ export interface PeekedInputs {
   readonly all: Iterable<PublishedTask> | AsyncIterable<PublishedTask>;
   /** Of the first, and of all others that were taken since. No file is read for it. */
   sizes(): InputSizes;
+  /** Whether any of those inputs has no seed of its own. */
+  usesJobSeed(): boolean;
   /** Before `all` is used, reads on up to {@link READ_AHEAD}. Returns whether `sizes` then covers every input. */
   readAhead(): Promise<boolean>;
 }
@@ -130,14 +132,16 @@ export async function peekInputs(
   inputs: TaskInputs,
   count: number,
   program: string,
-  seed: bigint | number | "index" = 0,
+  seed: bigint | number | "index",
 ): Promise<PeekedInputs> {
   const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
   if (seed !== "index" && (!isWhole || seed < 0))
     throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
   let [seen, bytes] = [0, 0];
   let largest: SizedTask | undefined;
+  let usesJobSeed = false;
   const see = (input: TaskInput): SizedTask => {
+    usesJobSeed ||= isStdin(input) || input.seed === undefined;
     const index = seen++;
     const sized = { index, size: sizeOf(input), task: seeded(toTask(input, program), index, seed) };
     bytes += sized.size;
@@ -157,6 +161,7 @@ export async function peekInputs(
     first,
     all: rest(kept, iterator as never, (input) => see(input).task),
     sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
+    usesJobSeed: () => usesJobSeed,
     readAhead: async () => {
       for (let held = 0; seen <= READ_AHEAD.inputs && held <= READ_AHEAD.bytes; ) {
         const { done, value } = await iterator.next();

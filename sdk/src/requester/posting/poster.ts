@@ -25,7 +25,7 @@ export interface SubmitOptions extends WriteOptions {
 
 export type Submission = Pick<
   PreparedJob,
-  "spec" | "hint" | "tried" | "trial" | "runBudget" | "checkpoints" | "comparing" | "payment"
+  "spec" | "hint" | "seed" | "tried" | "trial" | "runBudget" | "checkpoints" | "comparing" | "payment"
 > & {
   /** @internal As in {@link PreparedJob}. */
   readonly watchesFirstTasks?: boolean | undefined;

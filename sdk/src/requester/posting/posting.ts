@@ -6,6 +6,7 @@ import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { EstimateOptions } from "../options.ts";
 import { SEARCHED } from "../plan/input-secrets.ts";
+import { isSameSeed } from "../plan/job-seed.ts";
 import { warn } from "../request/accept.ts";
 import { firstTaskWatches } from "../submit/first-tasks.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
@@ -14,7 +15,7 @@ import { reuseJob } from "./reuse.ts";
 import { afterPosting, idOf } from "./submit.ts";
 
 /** A job that is about to be posted, or was posted and not followed to its end. */
-export interface StoredPosting extends Pick<PreparedJob, "spec" | "hint" | "runBudget" | "checkpoints"> {
+export interface StoredPosting extends Pick<PreparedJob, "spec" | "hint" | "seed" | "runBudget" | "checkpoints"> {
   readonly jobId: JobId;
   /** The fingerprint of its inputs. */
   readonly stamp: string;
@@ -145,10 +146,11 @@ export class Posting<Job extends Posted> {
   async #save(prepared: PreparedJob): Promise<Submission> {
     if (this.#recovery === undefined) return prepared;
     const { store } = this.#recovery;
-    const { spec, hint, runBudget, checkpoints, trial, tried = [], comparing } = prepared;
+    const { spec, hint, seed, runBudget, checkpoints, trial, tried = [], comparing } = prepared;
     const jobId = idOf(this.#conun.client, spec);
     if (this.#obsolete !== undefined) await store.remove(this.#obsolete);
-    const first = await store.add({ jobId, spec, hint, runBudget, checkpoints, stamp: this.#recovery.stamp() });
+    const stamp = this.#recovery.stamp();
+    const first = await store.add({ jobId, spec, hint, seed, runBudget, checkpoints, stamp });
     if (idOf(this.#conun.client, first.spec) !== first.jobId) {
       throw failure("SPEC_MISMATCH", `The saved posting of job ${first.jobId} is damaged.`, {
         hint: "Fetch that job by its id, or give a key to post a new one.",
@@ -156,7 +158,7 @@ export class Posting<Job extends Posted> {
     }
     if (first.jobId !== jobId) {
       trial?.stop();
-      return { ...first, tried, comparing };
+      return { ...first, tried: isSameSeed(first.seed, seed) ? tried : [], comparing };
     }
     // A job that its trial has cancelled is not resumed.
     trial?.ended.catch(() => store.remove(jobId)).catch(() => undefined);

@@ -5,10 +5,10 @@ import { describeError } from "../../errors/describe.ts";
 import { failure } from "../../errors/failure.ts";
 import { asOperation } from "../../outages/operation.ts";
 import { steadyNow } from "../../steady-time.ts";
-import { deriveSeed } from "../../storage/publish/seeds.ts";
+import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import type { Job } from "../job.ts";
 import { fundsOf } from "../plan/chain-view.ts";
-import { jobSeedOf } from "../plan/inputs.ts";
+import { chooseSeed } from "../plan/job-seed.ts";
 import { warn } from "../request/accept.ts";
 import { Backlog } from "./backlog.ts";
 import { StreamBudget } from "./budget.ts";
@@ -32,6 +32,7 @@ const NO_MONEY = /^(QUOTA_EXCEEDED|BALANCE_TOO_LOW|PREPAID_TOO_LOW|BUDGET_TOO_SM
 export class StreamEngine {
   /** Resolves when the stream has ended and its jobs have too. Rejects with what has cancelled it. */
   readonly done: Promise<StreamSummary>;
+  readonly seed: JobSeed;
   readonly #parts: StreamParts;
   readonly #backlog = new Backlog();
   readonly #budget: StreamBudget;
@@ -54,6 +55,7 @@ export class StreamEngine {
   constructor(parts: StreamParts) {
     const { budget, signal, onWarning } = parts.options;
     this.#parts = { ...parts, options: { ...parts.options, signal: this.#cancelled.signal } };
+    this.seed = chooseSeed(undefined, parts.options);
     this.#budget = new StreamBudget(budget);
     this.#delivery = new StreamDelivery(parts);
     this.#jobs = new StreamJobs(parts, this.#delivery, {
@@ -88,7 +90,7 @@ export class StreamEngine {
   add(input: TaskInput): number {
     this.#cancelled.signal.throwIfAborted();
     if (this.#isEnded) throw failure("ARGUMENT_INVALID", "The stream is closed.", { hint: "Open another one." });
-    const seed = input.seed ?? deriveSeed(input, this.#count, jobSeedOf(this.#parts.options));
+    const seed = input.seed ?? deriveSeed(input, this.#count, this.seed);
     const task = this.#newTask({ ...input, seed });
     this.#backlog.add(task);
     this.#wake();

@@ -1,6 +1,7 @@
 import { inputRegion, parseInputRegion } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Conun } from "../conun.ts";
 import type { MapOptions } from "../options.ts";
 import { requireNoSecretInput } from "../plan/input-secrets.ts";
@@ -20,6 +21,8 @@ export type StreamOptions = Omit<MapOptions, "key" | "checkpoint" | "measured" |
 };
 
 export interface TaskStream extends AsyncDisposable {
+  /** The `seed` that repeats its random numbers. */
+  readonly seed: JobSeed;
   /** Runs one task. A trap or an exit code is a result. The signal withdraws the task. */
   submit(input: TaskInput, options?: { readonly signal?: AbortSignal | undefined }): Promise<StreamResult>;
   /** Waits for all tasks, and until the chain has recorded them. Rejects with what has cancelled or stopped the stream. */
@@ -79,7 +82,7 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     engine.end();
     return engine.done;
   };
-  return { submit, close, [Symbol.asyncDispose]: async () => void (await close()) };
+  return { seed: engine.seed, submit, close, [Symbol.asyncDispose]: async () => void (await close()) };
 }
 
 function following(conun: Conun, options: MapOptions): StreamParts["follow"] {

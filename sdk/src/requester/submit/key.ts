@@ -1,4 +1,4 @@
-import { inputRegion, inputRoots, type TaskInput as Task, TasksTree, taskSeed, toHex } from "@conun/vm";
+import { inputRegion, inputRoots, type TaskInput as Task, TasksTree, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { getJob } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
@@ -16,12 +16,13 @@ import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import { MAX_POLLS, pollUntilFound } from "../../rpc/poll.ts";
-import { deriveSeed } from "../../storage/publish/seeds.ts";
+import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
 import { jobSeedOf, type TaskInputs, toTask } from "../plan/inputs.ts";
+import { seedOfKey, seedOptions } from "../plan/job-seed.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { isSameProgram } from "../plan/segments.ts";
 import { saltOf } from "../track/salt.ts";
@@ -133,25 +134,27 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
   await othersMined(client, account, signal);
 }
 
-type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "signal">;
+type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "key" | "signal">;
 
 /** See `Conun.isSameWork`. @param storages Needed only for a private job. */
 export async function isSameWork(
   client: Client,
   storages: () => Storages,
-  { spec, hint = "" }: { readonly spec: JobSpec; readonly hint?: string },
+  { spec, hint = "", seed }: { readonly spec: JobSpec; readonly hint?: string; readonly seed?: JobSeed | undefined },
   { program, inputs, options }: { program: LoadedProgram; inputs: TaskInputs; options: WorkOptions },
 ): Promise<boolean> {
   const opened = isPrivate(spec)
     ? await (await import("../../private/index.ts")).openOwnJob(client, storages(), { spec, hint }, options.signal)
     : undefined;
   if (!(await isSameProgram(opened?.plainSpec ?? spec, program))) return false;
-  return (await seedingOf(spec, program, inputs, options, opened)) !== undefined;
+  const seeded =
+    jobSeedOf(options) === undefined && seed !== undefined ? { ...options, ...seedOptions(seed) } : options;
+  return (await seedingOf(spec, program, inputs, seeded, opened)) !== undefined;
 }
 
 /**
- * How a job's tasks were seeded, if it has these inputs: they are read and hashed. Earlier releases seeded a task with its
- * index, and the first ones gave it no program name; such jobs are the same work, too.
+ * A job's seed, if it has these inputs: they are read and hashed. Without a seed, earlier releases used the
+ * job seed 0 or a task's index, and the first ones gave it no program name; such jobs are the same work, too.
  */
 export async function seedingOf(
   spec: JobSpec,
@@ -159,26 +162,24 @@ export async function seedingOf(
   inputs: TaskInputs,
   options: WorkOptions,
   opened?: PrivateJob,
-): Promise<"derived" | "index" | undefined> {
-  const { signal } = options;
+): Promise<JobSeed | undefined> {
+  const { key, signal } = options;
   const jobSeed = jobSeedOf(options);
   const taskCount = Number(spec.taskCount);
-  const form = (seeding: "derived" | "index", unnamed: readonly string[]) => {
+  const form = (seeding: JobSeed, unnamed: readonly string[]) => {
     return { seeding, unnamed, tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }) };
   };
   const earlier =
     (jobSeed ?? "index") === "index" && opened === undefined ? [form("index", [program.name]), form("index", [])] : [];
-  const forms = [form("derived", [program.name]), ...earlier];
+  const ofKey =
+    jobSeed === undefined && key !== undefined ? [form(seedOfKey(spec.requester, key), [program.name])] : [];
+  const forms = [...ofKey, form(jobSeed ?? 0, [program.name]), ...earlier];
   let tasks: Task[] = [];
   let [added, bytes] = [0, 0];
   const flush = async () => {
     for (const { seeding, unnamed, tree } of forms) {
       const region = ({ stdin, args = unnamed, seed }: Task, i: number) =>
-        inputRegion({
-          stdin,
-          args,
-          seed: seed ?? (seeding === "index" ? taskSeed(added + i) : deriveSeed({ stdin, args }, added + i, jobSeed)),
-        });
+        inputRegion({ stdin, args, seed: seed ?? deriveSeed({ stdin, args }, added + i, seeding) });
       const regions = tasks.map(region);
       const encrypted = opened && (await Promise.all(regions.map((one, i) => opened.encryptInput(added + i, one))));
       tree.add(inputRoots(encrypted?.map(inputRegion) ?? regions));

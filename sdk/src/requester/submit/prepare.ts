@@ -18,13 +18,15 @@ import { jobManifest } from "../../storage/codec/manifest.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import type { Measurement, TriedTask } from "../local/measure.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { mayBeTooSmall, requireEnough } from "../plan/budget.ts";
 import { type CostEstimate, estimateCost } from "../plan/cost.ts";
 import { starterBudget } from "../plan/early.ts";
-import { jobSeedOf, peekInputs, type TaskInputs } from "../plan/inputs.ts";
+import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
+import { chooseSeed, isSameSeed } from "../plan/job-seed.ts";
 import { MEASURED_TASKS } from "../plan/measuring.ts";
 import { noticesOf, type PlanNotice } from "../plan/notices.ts";
 import type { ChainView, WorkView } from "../plan/plan.ts";
@@ -56,6 +58,8 @@ export interface PreparedJob {
   readonly spec: JobSpec;
   /** URI of its manifest. */
   readonly hint: string;
+  /** The seed of its tasks: the one that was given, or the one that was chosen. */
+  readonly seed?: JobSeed | undefined;
   readonly guarantee?: Guarantee;
   /** The workers that can read a private job. Its envelope opens for this very `spec` only. */
   readonly readers?: readonly JobReader[];
@@ -96,7 +100,8 @@ export async function prepareJob(
 ): Promise<PreparedJob> {
   const requester = signing(client).address;
   const { options: resolved, chain } = await resolveOptions(client, program.traits, given);
-  const options = await withUsableMeasurement(resolved, requireKey);
+  const seed = chooseSeed(requester, resolved);
+  const options = await withUsableMeasurement(withoutOtherResults(resolved, seed), requireKey);
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
   const encryption = await beginEncryption(client, program, options);
   const planned = given.limits?.steps !== undefined && given.batchSize !== undefined && given.bond !== undefined;
@@ -110,12 +115,22 @@ export async function prepareJob(
       chain,
       requester,
       salt,
+      seed,
     };
     return await storeAndPlan(client, storage, order, options);
   } catch (error) {
     measuring?.stop();
     throw error;
   }
+}
+
+/** Results that were measured with another seed are not those of this job. */
+function withoutOtherResults(options: EstimateOptions, seed: JobSeed): EstimateOptions {
+  const { measured } = options;
+  if (measured === undefined || isSameSeed(measured.seed ?? seed, seed)) return options;
+  const { results: _, trial, ...rest } = measured;
+  trial?.stop();
+  return { ...options, measured: trial === undefined ? rest : undefined };
 }
 
 interface Order extends InputsWithFiles {
@@ -125,6 +140,7 @@ interface Order extends InputsWithFiles {
   readonly chain: ChainView;
   readonly requester: Address;
   readonly salt: Hex;
+  readonly seed: JobSeed;
 }
 
 const requireFunds = (client: Client, amount: bigint, { prepaid, signal }: MapOptions): Promise<unknown> =>
@@ -133,12 +149,12 @@ const requireFunds = (client: Client, amount: bigint, { prepaid, signal }: MapOp
 async function storeAndPlan(
   client: Client,
   storage: Storage,
-  { program: given, inputs, files, upload, measuring, encryption, chain, requester, salt }: Order,
+  { program: given, inputs, files, upload, measuring, encryption, chain, requester, salt, seed }: Order,
   options: EstimateOptions,
 ): Promise<PreparedJob> {
   const { signal, exclude = [], tolerance, compare, compareIgnore, prepaid, maxFeePerGas } = options;
   const { blobs, traits } = given;
-  const { first, all, sizes, readAhead } = await peekInputs(inputs, MEASURED_TASKS, given.name, jobSeedOf(options));
+  const { first, all, sizes, readAhead } = await peekInputs(inputs, MEASURED_TASKS, given.name, seed);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
@@ -168,7 +184,7 @@ async function storeAndPlan(
   const isUndecided = measuring !== undefined && known === undefined && allowsSegments(options, chain);
   const likely = isUndecided ? undefined : await plannedProgram(given, known);
   const storedFirst = likely && (await storeProgram(likely, encryption, storage, options));
-  const before = await checkpointOf(options, given.name);
+  const before = await checkpointOf(options, given.name, seed);
   const hashesAll = (before?.stored.size ?? 0) === 0;
   const tasks = encryption?.encryptTasks(all) ?? all;
   const published = await publishInputs(tasks, storage, { signal, onProgress: options.onStored, checkpoint: before });
@@ -228,6 +244,7 @@ async function storeAndPlan(
   return {
     spec,
     hint: manifest.hint,
+    seed,
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     ...(encryption && { readers: encryption.readers }),
     measured,

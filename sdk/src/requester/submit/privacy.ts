@@ -1,10 +1,14 @@
 // Where storing a job depends on whether it is private. The cryptography is loaded only for jobs that are.
+
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { PrivatePosting } from "../../private/posting.ts";
 import { describeProgram } from "../../runtimes/describe.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
 import type { MapOptions } from "../options.ts";
+import { jobSeedOf } from "../plan/inputs.ts";
+import { isSameSeed } from "../plan/job-seed.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 
 /** @throws ConunError `ARGUMENT_INVALID` unless a program's image is encrypted exactly if its job is private. */
@@ -37,12 +41,19 @@ export async function beginEncryption(
   return PrivatePosting.begin(client, Number(options.pool), options.signal);
 }
 
-/** Where the upload of the inputs continues. A private job has a new key, so no stored chunk is of use to it. */
+/**
+ * Where the upload of the inputs continues. No stored chunk is of use to a private job, which has a new key, or to a job whose
+ * seed was drawn after the chunk was stored.
+ */
 export async function checkpointOf(
-  { checkpoint, private: isPrivate }: MapOptions,
+  options: MapOptions,
   programName: string,
+  seed: JobSeed,
 ): Promise<InputsCheckpoint | undefined> {
-  if (typeof checkpoint === "function") return isPrivate === true ? undefined : checkpoint(programName);
-  if (isPrivate !== true || checkpoint === undefined) return checkpoint;
-  return { chunkTasks: checkpoint.chunkTasks, stored: new Map(), onChunk: () => undefined };
+  const { checkpoint, private: isPrivate, key } = options;
+  if (typeof checkpoint === "function" && isPrivate === true) return undefined;
+  const found = typeof checkpoint === "function" ? await checkpoint(programName, seed) : checkpoint;
+  const hasSeed = (jobSeedOf(options) ?? key) !== undefined || isSameSeed(found?.seed, seed);
+  if (found === undefined || (isPrivate !== true && hasSeed)) return found;
+  return { chunkTasks: found.chunkTasks, stored: new Map(), onChunk: () => undefined };
 }

@@ -45,7 +45,7 @@ const LOOSE_OUTPUTS = 4096;
  * in one bundle or chunk, `STORAGE_CORRUPT` for what is no bundle, and what the storage throws.
  */
 export async function storeJoined(
-  { taskCount, chunkTasks, firstTask, seeding, args, bundles, inputs }: OutputsJoin,
+  { taskCount, chunkTasks, firstTask, seeding, seed = "0", args, bundles, inputs }: OutputsJoin,
   storage: Storage,
   options: PutOptions = {},
   open: (cid: string) => Promise<StoredBundle> = async (cid) => {
@@ -81,7 +81,7 @@ export async function storeJoined(
         const [task, index] = [{ stdin: await read(first, count), args }, firstTask + from + i];
         const region = inputRegion({
           ...task,
-          seed: seeding === "derived" ? deriveSeed(task, index) : taskSeed(index),
+          seed: seeding === "derived" ? deriveSeed(task, index, BigInt(seed)) : taskSeed(index),
         });
         bytes += region.length;
         if (inputsChunkSize(regions.push(region), bytes) > MAX_CHUNK_BYTES) {

@@ -3,6 +3,8 @@ import { sha256 } from "ethers";
 import { isFilesArgument } from "../../files/file-list.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 
+export type JobSeed = bigint | number | "index";
+
 const utf8 = new TextEncoder();
 
 /**
@@ -12,11 +14,7 @@ const utf8 = new TextEncoder();
  *
  * @param jobSeed Below 2^256. Another one gives every task a new stream. With `index`, the seed is the index alone.
  */
-export function deriveSeed(
-  { stdin, args = [] }: TaskInput,
-  index: number,
-  jobSeed: bigint | number | "index" = 0,
-): Hex {
+export function deriveSeed({ stdin, args = [] }: TaskInput, index: number, jobSeed: JobSeed = 0): Hex {
   if (jobSeed === "index") return toHex(taskSeed(index));
   const own = utf8.encode(JSON.stringify(isFilesArgument(args[0]) ? args : args.slice(1)));
   return sha256(concat([taskSeed(jobSeed), taskSeed(index), own, stdin])) as Hex;

@@ -8,6 +8,8 @@ export type InputsChunk = InputsIndex["chunks"][number];
 
 /** How far the inputs of a job were stored before, and who is told how it goes on. */
 export interface InputsCheckpoint {
+  /** The job seed with which the chunks were made, if that is known. */
+  readonly seed?: bigint | number | "index" | undefined;
   /** Tasks to a chunk, a power of two: the same as before. */
   readonly chunkTasks: number;
   /** Chunks that were stored and whose inputs are unchanged since, by their place. */

@@ -15,7 +15,7 @@ import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
 import { isFailedFolder } from "../results/failed-output.ts";
 import { hasOwnIndex } from "../results/index-file.ts";
-import { INDEX, isMark, LOGS, NUMBERED_RESULT, RECORD_FOLDER } from "../results/names.ts";
+import { EARLIER, INDEX, isMark, LOGS, NUMBERED_RESULT, RECORD_FOLDER } from "../results/names.ts";
 import { RENAMED_LOG } from "../results/renamed-files.ts";
 import { placeOf, unreadable } from "./place.ts";
 import { listed } from "./reading.ts";
@@ -47,6 +47,7 @@ const NOTES = {
   index: "skipped the index of an earlier job",
   side: "skipped the logs and failed outputs of an earlier job",
   excluded: "skipped version history and excluded files",
+  earlier: "skipped results that were moved aside (to use them as inputs, name their folder)",
   junk: "skipped system, lock and backup files",
 } as const;
 
@@ -180,6 +181,8 @@ class Walk {
       else if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
         this.#note("junk", `${below}${name}`);
       else if (isOfResults && isSideFile(name)) this.#note("side", `${below}${name}`);
+      else if (isOfResults && EARLIER.test(name) && (await hasOwnIndex(join(path, name))))
+        this.#note("earlier", `${below}${name}`);
       else entries.push(entry);
     }
     const misencoded = await misencodedName(path, entries);

@@ -3,6 +3,7 @@ import { sep } from "node:path";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import { RECORD_FOLDER } from "../results/names.ts";
+import { seedText } from "./seed.ts";
 
 export const FOLDER_VERSION = 1;
 /** The record is held in memory, so larger jobs have none. */
@@ -49,6 +50,8 @@ const entry = z.object({
   run: index.optional(),
   task: index.optional(),
   result: result.optional(),
+  /** Whether the result has moved to a folder of earlier results. */
+  isEarlier: z.literal(true).optional(),
 });
 
 /** Hashes that describe a `job map` command. */
@@ -59,6 +62,8 @@ export const commandIdentity = z.object({
   /** The program and all tasks. */
   work: z.string(),
   options: z.string(),
+  /** Missing in the records of earlier releases, whose default was 0. */
+  seed: seedText.optional(),
 });
 
 /** Job, batch and result root of the results that could still be refuted. */
@@ -71,7 +76,7 @@ const folderState = z.object({
   runs: z.array(run).min(1),
   /** One for each input, in order. */
   entries: z.array(entry),
-  /** Results whose input files are gone, and outdated ones that are set aside. */
+  /** Results whose input files are gone, and outdated ones that return if their change is undone. */
   leftovers: z.array(entry),
   /** SHA-256 of each index and joined table that was written, and may therefore be replaced. */
   tables: z.array(z.string()),
@@ -163,14 +168,13 @@ export const runIndex = ({ runs }: FolderState, id: string): number => runs.find
 /** Stays the same when an entry gets another name. */
 export const entryId = ({ run, task }: Entry): string => `${run}-${task}`;
 
-const OUTDATED = `${RECORD_FOLDER}/outdated.`;
+/** Earlier releases hid outdated results beside the record. */
+export const isHidden = ({ name }: Entry): boolean => name.startsWith(`${RECORD_FOLDER}/outdated.`);
 
-/** An outdated result stays hidden until a new one succeeds, so that a mistyped command loses nothing. */
-export const setAside = (entry: Entry): Entry => ({ ...entry, name: OUTDATED + entryId(entry) });
+export const isSetAside = (entry: Entry): boolean => entry.isEarlier === true || isHidden(entry);
 
-export const isSetAside = ({ name }: Entry): boolean => name.startsWith(OUTDATED);
-
-export const hasSucceeded = ({ result }: Entry): boolean => result?.kind === "halted" && result.code === 0;
+export const hasSucceeded = ({ result }: Pick<Entry, "result">): boolean =>
+  result?.kind === "halted" && result.code === 0;
 
 /** What a command has found out about results that were not final. */
 export interface Refreshed {

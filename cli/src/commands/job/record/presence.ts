@@ -12,7 +12,7 @@ const HEARTBEAT_MS = 10_000;
 const SILENCE_MS = 120_000;
 const HOST = createHash("sha256").update(hostname()).digest("hex").slice(0, 8);
 
-type Role = "lock" | "writer";
+type Role = "lock" | "writer" | `seed-${string}`;
 
 export async function announce(folder: string, role: Role): Promise<AsyncDisposable> {
   const path = join(folder, [role, HOST, process.pid, randomBytes(4).toString("hex")].join("."));
@@ -36,7 +36,7 @@ export async function present(folder: string, role: Role): Promise<string[]> {
     const path = join(folder, name);
     const age = Date.now() - ((await stat(path).catch(() => undefined))?.mtimeMs ?? 0);
     // A suspended writer has no heartbeat. Locks are waited for, so they must expire even if their process id is reused.
-    const maxAge = host === HOST && role === "writer" ? uptime() * 1000 : SILENCE_MS;
+    const maxAge = host === HOST && role !== "lock" ? uptime() * 1000 : SILENCE_MS;
     const isAlive = age < maxAge && (host !== HOST || isRunning(Number(pid)));
     if (isAlive) found.push(path);
     else await rm(path, { force: true });

@@ -12,6 +12,7 @@ import { writing } from "../../../files.ts";
 import type { CompareOptions } from "../containers/options.ts";
 import type { InputSource, OpenInputsOptions } from "../inputs/inputs.ts";
 import { type CommandIdentity, commandIdentity } from "./folder-state.ts";
+import { seedText } from "./seed.ts";
 
 const VERSION = 1;
 /** A lock of this age was left by a process that died. */
@@ -49,6 +50,8 @@ export interface JobRecord extends RunRecord {
   /** That command's results folder, which may have been moved since. */
   readonly postedFor?: string | undefined;
   readonly part?: JobPart | undefined;
+  /** The seed that was given or drawn, as `--seed` takes it. */
+  readonly seed?: string | undefined;
   /** Of a retry. */
   readonly programIdentity?: string | undefined;
 }
@@ -104,6 +107,7 @@ const schema = z
       indexes: z.array(z.int()),
       seedIndexes: z.array(z.int()),
     }),
+    seed: seedText,
     programIdentity: z.string(),
     dishonest: strings,
     backups: z.array(z.int()),

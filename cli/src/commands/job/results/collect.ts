@@ -32,6 +32,7 @@ import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
 import { coverageOf, missingOthers } from "./coverage.ts";
+import { earlierText } from "./earlier.ts";
 import { ResultsFolder } from "./folder.ts";
 import { disputedFailure, guaranteeText } from "./guarantee.ts";
 import { costIn, indexText, requireOwnIndex } from "./index-file.ts";
@@ -101,7 +102,7 @@ export async function writeResults(
   const { revealed = false, retry, keepsEdits, earlier, isEarlier = false } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
-  const { names: postedNames, dishonest = [] } = await readRecord(job.id);
+  const { names: postedNames, dishonest = [], seed } = await readRecord(job.id);
   const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
   const isTrusted = guarantee.kind === "pool";
   const poolNames = await readNames(job.client, undefined);
@@ -120,7 +121,7 @@ export async function writeResults(
     if (isEarlier) return;
     const { names, tasks } = writer;
     const index = names && indexText(names, writer, await source.state({ signal }), trust);
-    const notes = [index && (await folder.writeIndex(index, recorder))];
+    const notes = [index && (await folder.writeIndex(index, writer))];
     const mayJoin = verbose && names === undefined && tasks > 1;
     if (elsewhere === 0)
       notes.push((await writeTable(latest, writer)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
@@ -179,6 +180,7 @@ export async function writeResults(
   await updateRecord(job.id, { folder: resolve(out) });
   await writeLists(context, writer);
   if (!revealed) await forgetJob(job.id);
+  if (writer.earlier.path !== undefined) context.out.note(earlierText(writer.earlier.path));
   if (writer.unreadable !== undefined) context.out.note(`warning: ${writer.unreadable}`);
   if (writer.renamed.warning !== undefined) context.out.note(writer.renamed.warning);
   const { count: written, failed: failures } = writer.outcomes;
@@ -199,6 +201,7 @@ export async function writeResults(
   const value = {
     ok: failures === 0 && missing === 0 && disputed === undefined,
     jobId: job.id,
+    seed,
     guarantee,
     ...(isTrusted && { verdicts: summary.verdicts }),
     out,
@@ -238,6 +241,7 @@ export async function writeResults(
     ["by sample", sampleList.text],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ["checkpoints", checkpoints.describe(job.id)],
+    ["seed", context.verbose ? seed : undefined],
     ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
     ...logged.map(({ message }): Row => ["warning", message]),
     ...(words.isLab ? labRows() : marketRows()),

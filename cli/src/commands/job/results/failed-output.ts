@@ -4,13 +4,12 @@ import { rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { StoredFile } from "@conun/sdk/internal/node";
-import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
 import type { FailedOutput, ResultFiles } from "../record/folder-state.ts";
-import { type Layout, layoutOf } from "./layout.ts";
+import type { Keep } from "./earlier.ts";
+import { layoutOf } from "./layout.ts";
 import type { Computed } from "./outcomes.ts";
-import { fileCid, inspect, removeUnedited } from "./own-files.ts";
-import { hasContent } from "./stored-files.ts";
+import { cidsOf, inspect } from "./own-files.ts";
 
 /** Hidden, so that it never becomes an input. */
 const FAILED = ".failed";
@@ -28,12 +27,13 @@ export async function saveFailedOutput(
   { output, stored }: Pick<Computed, "output" | "stored">,
   earlier: FailedOutput | undefined,
   write: (path: string) => Promise<void>,
+  keep: Keep,
 ): Promise<FailedOutput> {
   const layout = await layoutOf<Uint8Array | StoredFile>(join(out, FAILED, input), stored ?? splitOutput(output));
   const files = await cidsOf(layout, earlier && join(out, earlier.name));
   const isSame = earlier !== undefined && isDeepStrictEqual(earlier.files, files);
   if (isSame && (await inspect(join(out, earlier.name), files)).isComplete) return earlier;
-  await removeFailedOutput(out, earlier);
+  if (!isSame) await clearFailedOutput(out, earlier, keep);
   for (let number = 1; ; number++) {
     const folder = number === 1 ? FAILED : `${FAILED}-${number}`;
     const name = `${folder}/${input}`;
@@ -43,31 +43,21 @@ export async function saveFailedOutput(
   }
 }
 
-/**
- * The CIDs of an output's plain files. That of an encrypted file is known only from a local copy, and is empty without one.
- *
- * @param path Where the output may have been saved.
- */
-async function cidsOf({ files }: Layout<Uint8Array | StoredFile>, path: string | undefined): Promise<ResultFiles> {
-  const cidOf = async (name: string, file: Uint8Array | StoredFile): Promise<string> => {
-    if (file instanceof Uint8Array) return contentCid(file);
-    if (file.key === undefined) return file.cid;
-    return path !== undefined && (await hasContent(join(path, name), file)) ? fileCid(join(path, name), file.size) : "";
-  };
-  const cids: ResultFiles = [];
-  for (const [name, file] of files) cids.push([name, await cidOf(name, file)]);
-  return cids;
-}
-
 async function isFree(path: string, files: ResultFiles): Promise<boolean> {
   const { edited, folders } = await inspect(path, files);
   return edited.length === 0 && !files.some(([name]) => folders.includes(join(path, name)));
 }
 
-/** Removes a saved output unless it was edited, and the folders that this leaves empty. */
-export async function removeFailedOutput(out: string, saved: FailedOutput | undefined): Promise<void> {
+/** Moves a saved output aside, unless it was edited. */
+export async function clearFailedOutput(out: string, saved: FailedOutput | undefined, keep: Keep): Promise<void> {
   if (saved === undefined) return;
-  await removeUnedited(join(out, saved.name), saved.files);
-  for (let folder = dirname(saved.name); folder !== dirname(folder); folder = dirname(folder))
+  const path = join(out, saved.name);
+  if ((await inspect(path, saved.files)).edited.length === 0) await keep(path);
+  await removeEmptyFolders(out, saved);
+}
+
+/** Removes the folders that a saved output has left empty. */
+export async function removeEmptyFolders(out: string, { name }: FailedOutput): Promise<void> {
+  for (let folder = dirname(name); folder !== dirname(folder); folder = dirname(folder))
     await rmdir(join(out, folder)).catch(() => undefined);
 }

@@ -6,16 +6,18 @@
  *     NOT-FINAL-<job>.txt          exists while that job's results may change                 not-final.ts
  *     .stderr/, .failed/           logs and outputs of failed tasks                           results.ts
  *     .renamed.txt                 original names of files that the disk does not allow       renamed-files.ts
- *     earlier-<n>/                 results of a pipeline's earlier runs
+ *     earlier-<n>/                 what had to make way, with an index of its inputs             earlier.ts
  *     .conun-results/
  *       record.jsonl               the state in its first line, a change in each further one  ../record/folder-state.ts
  *       samples.csv                which numbered result belongs to which sample              samples.ts
  *       lock.*, writer.*           the commands that are using the folder                     ../record/presence.ts
- *       moving.*, outdated.*       results that await another name, or a successor
+ *       moving.*                   results that await another name
+ *       index.sha256               the versions of the index, if there is no record          unrecorded.ts
+ *       pipeline-*.seed            the seed of a pipeline                                    ../../pipeline/seed.ts
  *
  * It changes in this order, and a command may be killed between any two writes:
  *
- * 1. `assign`, before a map's job is paid, clears the names that the job needs. A pipeline calls `moveEarlier` instead.
+ * 1. `assign`, before a map's job is paid, moves outdated results aside. A pipeline calls `moveEarlier` instead.
  * 2. `openRecorder` finds the job's place in the record, and `openWriter` makes the folder.
  * 3. `mark` precedes the first result that is not final. A result is recorded before its files are written.
  * 4. `unmark` and the recorder's `end` follow the job's checks. If results stay marked, a later command calls `accept`.
@@ -26,8 +28,8 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { access, appendFile, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { access, appendFile, constants, readdir, readFile, rm } from "node:fs/promises";
+import { basename, dirname, join, resolve } from "node:path";
 import { renameWhenFree, writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
@@ -39,26 +41,32 @@ import {
   FOLDER_VERSION,
   type FolderChange,
   type FolderState,
+  hasSucceeded,
   isSetAside,
   latestRun,
   MAX_RECORDED_TASKS,
   parseRecord,
   type Run,
   runIndex,
-  setAside,
 } from "../record/folder-state.ts";
+import { inputTexts } from "../record/input-texts.ts";
 import { announce, lockFolder, present } from "../record/presence.ts";
 import { type JobRecord, readRecord } from "../record/record.ts";
+import { parseSeed, type Seed } from "../record/seed.ts";
 import { planClearance } from "../reuse/clearance.ts";
+import { withoutProcessors } from "../reuse/identity.ts";
 import type { SelectedTask } from "../reuse/select.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
-import { removeFailedOutput } from "./failed-output.ts";
-import { INDEX, logPath, markName, NUMBERED_RESULT, RECORD_FOLDER, resultName } from "./names.ts";
-import { removeLog, removeResults } from "./own-files.ts";
+import { copyTo, EarlierFolder, moveTo } from "./earlier.ts";
+import { isFailedFolder, removeEmptyFolders } from "./failed-output.ts";
+import { INDEX, LOGS, markName, NUMBERED_RESULT, RECORD_FOLDER, resultName } from "./names.ts";
+import { earlierName, outdatedFiles } from "./outdated.ts";
+import { refuseEdited, removeResults } from "./own-files.ts";
 import { Recorder, type RecorderOptions } from "./recorder.ts";
 import { checkFolder, isUnused, notWritable, ResultWriter } from "./results.ts";
 import { type SampleList, sampleTable } from "./samples.ts";
 import { isEditedTable, replaceTable } from "./table-file.ts";
+import { indexVersions } from "./unrecorded.ts";
 
 const MOVING = "moving.";
 
@@ -68,6 +76,11 @@ export interface Arrangement {
   readonly table?: string | undefined;
   /** What the folder's record held, if there was one. */
   readonly state?: FolderState | undefined;
+}
+
+export interface Assigned extends AsyncDisposable {
+  /** Where outdated results went, if there were any. */
+  readonly earlier: string | undefined;
 }
 
 export class ResultsFolder {
@@ -100,6 +113,17 @@ export class ResultsFolder {
     );
   }
 
+  /** The seed of the folder's results. Undefined if it has none left, and awaits none. */
+  async seed(signal: AbortSignal): Promise<Seed | undefined> {
+    if (this.hasRecord()) await checkFolder(this.path, true);
+    const state = await this.read(signal);
+    if (state === undefined) return undefined;
+    const { id, command } = latestRun(state);
+    if (command === undefined) return undefined;
+    const isKept = ({ name, result }: Entry): boolean => result !== undefined && existsSync(join(this.path, name));
+    return allEntries(state).some(isKept) || (await isUnfinished(id)) ? parseSeed(command.seed ?? "0") : undefined;
+  }
+
   /** @throws CliError OUTPUT_EXISTS. */
   async requireNoWriter(): Promise<void> {
     const [writer] = await present(this.#home, "writer");
@@ -114,7 +138,11 @@ export class ResultsFolder {
    *
    * @throws CliError OUTPUT_EXISTS if the folder has changed since the plan was made, or edited files are in the way.
    */
-  assign(run: Run, plan: Arrangement, signal: AbortSignal): Promise<AsyncDisposable> {
+  assign(run: Run, plan: Arrangement, signal: AbortSignal): Promise<Assigned> {
+    const earlier = new EarlierFolder(
+      this.path,
+      plan.tasks.map(({ input }) => input),
+    );
     return this.#locked(signal, async (state) => {
       const latest = state && latestRun(state);
       // The same command may have come first.
@@ -124,9 +152,9 @@ export class ResultsFolder {
           throw cliError("OUTPUT_EXISTS", `Another command has changed ${this.path} meanwhile.`, { hint });
         }
         await this.requireNoWriter();
-        await this.#rearrange(state, plan, run, signal);
+        await this.#rearrange(state, plan, run, earlier, signal);
       }
-      return announce(this.#home, "writer");
+      return { ...(await announce(this.#home, "writer")), earlier: earlier.path };
     });
   }
 
@@ -141,13 +169,11 @@ export class ResultsFolder {
     if ((await readFile(lastJob, "utf8").catch(() => undefined)) === jobId) return undefined;
     const names: string[] = await readdir(this.path).catch(() => []);
     const earlier = names.filter((name) => name === INDEX || NUMBERED_RESULT.test(name));
-    let number = 1;
-    while (names.includes(`earlier-${number}`)) number++;
-    const aside = join(this.path, `earlier-${number}`);
-    if (earlier.length > 0) await mkdir(aside);
-    for (const name of earlier) await renameWhenFree(join(this.path, name), join(aside, name));
+    const moved = [...earlier, ...names.filter((name) => name === LOGS || isFailedFolder(name))];
+    const aside = earlier.length === 0 ? undefined : await new EarlierFolder(this.path).open(moved);
+    if (aside !== undefined) for (const name of moved) await moveTo(join(this.path, name), join(aside, name));
     await writePrivate(lastJob, jobId, true);
-    return earlier.length === 0 ? undefined : aside;
+    return aside;
   }
 
   /**
@@ -193,7 +219,13 @@ export class ResultsFolder {
     } catch (cause) {
       throw notWritable(this.path, cause);
     }
-    return new ResultWriter(this.path, tasks, names, recorder);
+    const writer = new ResultWriter(this.path, tasks, names, recorder);
+    let texts: Promise<readonly string[]> | undefined;
+    writer.rowOf = async (index) => {
+      texts ??= recorder && inputTexts(latestRun(recorder.state).id);
+      return (await texts)?.[index];
+    };
+    return writer;
   }
 
   isMarked(jobId: string): boolean {
@@ -207,12 +239,19 @@ export class ResultsFolder {
     return path;
   }
 
-  /** @param text From `indexText`. @returns A warning if the user has edited the index, which then stays. */
-  async writeIndex(text: Iterable<string>, recorder?: Recorder): Promise<string | undefined> {
+  /**
+   * Without a record, an index that may have been edited moves aside.
+   *
+   * @param text From `indexText`.
+   * @returns A warning if the user has edited a recorded index, which then stays.
+   */
+  async writeIndex(text: Iterable<string>, { recorder, earlier }: ResultWriter): Promise<string | undefined> {
     const path = join(this.path, INDEX);
     if (recorder?.tables !== undefined) return replaceTable(path, text, recorder.tables);
-    await replaceFile(path, text);
-    return undefined;
+    const versions = await indexVersions(this.path);
+    if (await isEditedTable(path, versions.digests))
+      await earlier.take([{ path, name: `previous-${INDEX}`, status: "replaced" }]);
+    return replaceTable(path, text, versions);
   }
 
   /** Writes the list, unless there are no samples, or the folder's record is of other jobs. */
@@ -245,19 +284,28 @@ export class ResultsFolder {
     return !(await isUnfinished(latestRun(state).id));
   }
 
-  /** Clears away outdated results and tables, and renumbers the rest. */
-  async #rearrange(state: FolderState | undefined, plan: Arrangement, run: Run, signal: AbortSignal): Promise<void> {
-    const { tasks, table } = plan;
-    const { runs = [], tables = [], entries: before = [] } = state ?? {};
-    const { intact, outdated, leftovers } = await planClearance(this.path, state, tasks, signal);
-    await removeResults(outdated);
-    for (const [index, { result }] of before.entries()) {
-      await removeLog(logPath(this.path, index), result?.log);
-      await removeFailedOutput(this.path, result?.failedOutput);
+  /** Moves outdated results and tables aside, and renumbers the rest. */
+  async #rearrange(
+    state: FolderState | undefined,
+    { tasks, table }: Arrangement,
+    run: Run,
+    earlier: EarlierFolder,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { runs = [], tables = [] } = state ?? {};
+    const { outdated, edited, strays, leftovers } = await planClearance(this.path, state, tasks, signal);
+    refuseEdited(edited);
+    await removeResults(strays);
+    const aside = state && (await earlier.take(await outdatedFiles(this.path, state, outdated)));
+    for (const { result } of state?.entries ?? []) {
+      if (result?.failedOutput !== undefined) await removeEmptyFolders(this.path, result.failedOutput);
     }
     await remove(this.#samples);
-    for (const path of [join(this.path, INDEX), table]) {
-      if (path !== undefined && !(await isEditedTable(path, tables))) await remove(path);
+    if (!(await isEditedTable(join(this.path, INDEX), tables))) await remove(join(this.path, INDEX));
+    if (table !== undefined && existsSync(table) && !(await isEditedTable(table, tables))) {
+      // It has the whole rows of the inputs, which may be gone.
+      if (aside === undefined) await remove(table);
+      else await copyTo(table, join(this.path, aside, RECORD_FOLDER, basename(table))).then(() => remove(table));
     }
 
     // A `job get` may have replaced a result since the tasks were selected.
@@ -265,13 +313,27 @@ export class ResultsFolder {
     let posted = 0;
     const entries = tasks.map(({ reused, ...task }): Entry => {
       if (reused === undefined) return { ...task, run: runs.length, task: posted++ };
-      return { ...reused, ...task, result: results.get(entryId(reused)) };
+      const result = results.get(entryId(reused));
+      // The result of an earlier release gets the threads and GPUs that it was found to have.
+      const own = run.command?.program;
+      const program = own !== undefined && result?.program === withoutProcessors(own) ? own : result?.program;
+      return { ...reused, ...task, result: result && { ...result, program }, isEarlier: undefined };
     });
     const used = new Set(entries.map((entry) => entry.run));
     for (const [index, { id }] of runs.entries()) if (!used.has(index)) await this.unmark(id);
-    const moved = tasks.flatMap(({ reused, name }) => (reused === undefined || reused.name === name ? [] : [reused]));
-    const next = { runs: [...runs, run], entries, leftovers: [...leftovers, ...intact.map(setAside)], tables };
-    await this.#save(next, [...moved, ...intact]);
+    const setAside = outdated
+      .filter(hasSucceeded)
+      .map((entry): Entry => ({ ...entry, name: `${aside}/${earlierName(entry)}`, isEarlier: true }));
+    const remembered = [...leftovers.filter(isSetAside), ...setAside].slice(-MAX_RECORDED_TASKS);
+    const orphans = leftovers.filter((entry) => !isSetAside(entry));
+    const moved = tasks.flatMap(({ reused, name }) =>
+      !reused || reused.isEarlier || reused.name === name ? [] : reused,
+    );
+    await this.#save({ runs: [...runs, run], entries, leftovers: [...orphans, ...remembered], tables }, moved);
+    // A folder of earlier results stays whole. If the command is killed here, the missing tasks run again.
+    for (const { reused, name } of tasks) {
+      if (reused?.isEarlier) await copyTo(join(this.path, reused.name), join(this.path, name));
+    }
   }
 
   /** Runs an action on the current state, while no other command opens or rearranges the folder. */

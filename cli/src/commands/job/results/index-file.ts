@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { batchOf, formatCon, type JobState, taskCost } from "@conun/sdk";
 import { csvLine } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
+import { EARLIER_HEAD } from "./earlier.ts";
 import { INDEX } from "./names.ts";
 import { outcome, type ResultWriter } from "./results.ts";
 
@@ -26,7 +27,7 @@ async function headOf(folder: string): Promise<string | undefined> {
 
 /** Whether a folder has an index.csv that lists results. */
 export const hasOwnIndex = async (folder: string): Promise<boolean> =>
-  [HEAD, POOL_HEAD].includes((await headOf(folder)) ?? "");
+  [HEAD, POOL_HEAD, EARLIER_HEAD].includes((await headOf(folder)) ?? "");
 
 /** Refuses to write over a table that is not one of ours. An empty file holds nothing to lose. Throws CliError OUTPUT_EXISTS. */
 export async function requireOwnIndex(folder: string): Promise<void> {

@@ -4,6 +4,9 @@ import { join } from "node:path";
 export const RECORD_FOLDER = ".conun-results";
 export const NUMBERED_RESULT = /^\d+\.out$/;
 
+/** Folders of results that had to make way. */
+export const EARLIER = /^earlier-\d+$/;
+
 /** Folder with the standard error of failed container tasks. It is hidden, so that it never becomes an input. */
 export const LOGS = ".stderr";
 

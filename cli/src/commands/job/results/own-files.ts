@@ -1,13 +1,15 @@
 /** Tells the files that a command wrote from those that the user edited or added. */
 import { lstat, readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { describeFile, rawPath } from "@conun/sdk/internal/node";
+import { describeFile, rawPath, type StoredFile } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
 import { decodeName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { writing } from "../../../files.ts";
 import { listed } from "../inputs/reading.ts";
 import type { ResultFiles } from "../record/folder-state.ts";
+import type { Layout } from "./layout.ts";
+import { hasContent } from "./stored-files.ts";
 
 /** Larger files are streamed, and not read again while their size and times stay the same. */
 const SMALL_BYTES = 2 ** 20;
@@ -26,6 +28,25 @@ export interface Inspection {
 
 export async function fileCid(path: string, size: number, signal?: AbortSignal): Promise<string> {
   return size <= SMALL_BYTES ? contentCid(await readFile(rawPath(path))) : (await describeFile(path, { signal })).cid;
+}
+
+/**
+ * The CIDs of an output's plain files. That of an encrypted file is known only from a local copy, and is empty without one.
+ *
+ * @param path Where the output may have been saved.
+ */
+export async function cidsOf(
+  { files }: Layout<Uint8Array | StoredFile>,
+  path: string | undefined,
+): Promise<ResultFiles> {
+  const cidOf = async (name: string, file: Uint8Array | StoredFile): Promise<string> => {
+    if (file instanceof Uint8Array) return contentCid(file);
+    if (file.key === undefined) return file.cid;
+    return path !== undefined && (await hasContent(join(path, name), file)) ? fileCid(join(path, name), file.size) : "";
+  };
+  const cids: ResultFiles = [];
+  for (const [name, file] of files) cids.push([name, await cidOf(name, file)]);
+  return cids;
 }
 
 /** Compares a result's file or folder with what was written there. Links are not followed. */
@@ -76,14 +97,4 @@ export async function removeResults(results: readonly Inspection[]): Promise<voi
     // A folder stays if a file has appeared in it since.
     for (const path of folders) await rmdir(rawPath(path)).catch(() => undefined);
   }
-}
-
-/** Removes a task's saved standard error, unless it was edited. */
-export async function removeLog(path: string, cid: string | undefined): Promise<void> {
-  if (cid !== undefined) await removeUnedited(path, [["", cid]]);
-}
-
-export async function removeUnedited(path: string, files: ResultFiles | undefined): Promise<void> {
-  const found = await inspect(path, files);
-  if (found.edited.length === 0) await removeResults([found]);
 }

@@ -11,8 +11,8 @@ import {
   type FailedOutput,
   type FolderChange,
   type FolderState,
+  hasSucceeded,
   isConfirmed,
-  isSetAside,
   type RecordedResult,
   type Refreshed,
   type ResultFiles,
@@ -20,9 +20,10 @@ import {
   runIndex,
 } from "../record/folder-state.ts";
 import { digestOf } from "../reuse/identity.ts";
+import type { Keep } from "./earlier.ts";
 import { layoutOf } from "./layout.ts";
 import type { Computed } from "./outcomes.ts";
-import { fileCid, type Inspection, inspect, removeResults, removeUnedited } from "./own-files.ts";
+import { fileCid, type Inspection, inspect, refuseEdited, removeResults } from "./own-files.ts";
 import type { TableVersions } from "./table-file.ts";
 
 /** In place of the CID of an encrypted file, until it is downloaded. */
@@ -48,8 +49,6 @@ export class Recorder implements AsyncDisposable {
   readonly #out: string;
   readonly #run: number;
   readonly #options: RecorderOptions;
-  /** What this job has set aside. */
-  readonly #outdated: Entry[];
   readonly #delivered = new Set<number>();
   /** The identity of the program, by job or retry. */
   readonly #programs = new Map<string, string | undefined>();
@@ -62,7 +61,6 @@ export class Recorder implements AsyncDisposable {
     this.#out = out;
     this.#run = options.reusesAll ? -1 : runIndex(state, jobId);
     this.#options = options;
-    this.#outdated = this.#run === state.runs.length - 1 ? state.leftovers.filter(isSetAside) : [];
     this.#programs.set(jobId, state.runs[this.#run]?.command?.program);
     for (const [index, { run, task = 0 }] of state.entries.entries()) {
       if (run === this.#run) this.indexes.set(task, index);
@@ -117,9 +115,13 @@ export class Recorder implements AsyncDisposable {
    * Records a result, and has it written unless it is there already.
    *
    * @param writeFiles Undefined if the result gets no file.
-   * @param replaces Whether another result of the task is removed first.
+   * @param keep Given if another result of the task makes way. One that is only corrected was wrong, and is deleted instead.
    */
-  async write(computed: Computed, writeFiles: (() => Promise<void>) | undefined, replaces: boolean): Promise<void> {
+  async write(
+    computed: Computed,
+    writeFiles: (() => Promise<void>) | undefined,
+    keep: Keep | undefined,
+  ): Promise<void> {
     const { index } = computed;
     const before = this.resultAt(index);
     // Storage has lost the output, so the files that are here are its only copy.
@@ -127,7 +129,6 @@ export class Recorder implements AsyncDisposable {
       this.#delivered.delete(index);
       return;
     }
-    if (computed.kind === "halted" && computed.code === 0) await this.#removeOutdated();
     let result = await this.#describe(computed, writeFiles !== undefined);
     if (before?.digest === result.digest) {
       const { isComplete, edited } = await this.inspect(index);
@@ -137,7 +138,9 @@ export class Recorder implements AsyncDisposable {
       if (!isComplete || isUnhashed || (edited.length > 0 && !mayDiffer)) await writeFiles?.();
       result = { ...before, ...result, files: before.files };
     } else {
-      if (before !== undefined) await (replaces ? this.remove(index) : this.#distrust(index));
+      const isCorrected = hasSucceeded({ result: before }) && hasSucceeded({ result });
+      if (before !== undefined)
+        await (keep ? this.remove(index, isCorrected ? undefined : keep) : this.#distrust(index));
       // Recorded first, so that a killed command leaves no file that looks like the user's.
       if (!existsSync(this.#pathOf(index))) await this.#set(index, result);
       await writeFiles?.();
@@ -153,9 +156,11 @@ export class Recorder implements AsyncDisposable {
   }
 
   /** @throws CliError OUTPUT_EXISTS if the user has edited the result. */
-  async remove(index: number): Promise<void> {
+  async remove(index: number, keep: Keep | undefined): Promise<void> {
     await this.#distrust(index);
-    await removeResults([await this.inspect(index)]);
+    const found = await this.inspect(index);
+    refuseEdited(found.edited);
+    await (keep === undefined ? removeResults([found]) : keep(this.#pathOf(index)));
     await this.#set(index, undefined);
     this.#delivered.delete(index);
   }
@@ -177,12 +182,6 @@ export class Recorder implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#options.saving?.[Symbol.asyncDispose]();
-  }
-
-  async #removeOutdated(): Promise<void> {
-    for (const { name, result } of this.#outdated.splice(0)) {
-      await removeUnedited(join(this.#out, name), result?.files);
-    }
   }
 
   async #describe(computed: Computed, hasFiles: boolean): Promise<RecordedResult> {

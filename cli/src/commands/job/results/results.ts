@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { access, constants, readdir, rm } from "node:fs/promises";
-import { dirname, join, resolve, sep } from "node:path";
+import { access, constants, readdir } from "node:fs/promises";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
 import { rawPath, UNDELIVERED } from "@conun/sdk/internal/node";
@@ -8,20 +8,22 @@ import type { Following } from "@conun/sdk/node";
 import { decodeName, encodeName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
-import { makeFolder, replaceFile, writeNew, writing } from "../../../files.ts";
+import { makeFolder, writeNew, writing } from "../../../files.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";
 import type { Row } from "../../../output/output.ts";
 import type { FailedOutput } from "../record/folder-state.ts";
-import { removeFailedOutput, saveFailedOutput } from "./failed-output.ts";
+import { EarlierFolder, type Keep } from "./earlier.ts";
+import { clearFailedOutput, saveFailedOutput } from "./failed-output.ts";
 import { type Layout, layoutOf } from "./layout.ts";
 import { INDEX, logPath, NUMBERED_RESULT, outputName, resultName } from "./names.ts";
-import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
-import { refuseEdited, removeLog } from "./own-files.ts";
+import { type Computed, type Outcome, Outcomes, trapOf } from "./outcomes.ts";
+import { refuseEdited, removeResults } from "./own-files.ts";
 import type { Recorder } from "./recorder.ts";
 import { RenamedFiles } from "./renamed-files.ts";
-import { hasContent, writeStored } from "./stored-files.ts";
+import { writeStored } from "./stored-files.ts";
 import { fileDigest } from "./table-file.ts";
 import { whyUnreadable, writeFiles } from "./task-files.ts";
+import { compareWithResult } from "./unrecorded.ts";
 
 /** What a result of a container job comes with. */
 interface Remarks {
@@ -84,6 +86,8 @@ export class ResultWriter {
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
   unreadable: string | undefined;
   readonly renamed: RenamedFiles;
+  /** Takes what a retry or another result replaces. */
+  readonly earlier: EarlierFolder;
   readonly #printed = new Map<number, string>();
   /** Only without a recorder. */
   readonly #failedOutputs = new Map<number, FailedOutput>();
@@ -91,6 +95,8 @@ export class ResultWriter {
   hasLogs = false;
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
+  /** The row of a task whose result is numbered, for the index of earlier results. */
+  rowOf: ((index: number) => Promise<string | undefined>) | undefined;
 
   /** Commands get one from `ResultsFolder`. */
   constructor(folder: string, tasks: number, names: readonly string[] | undefined, recorder?: Recorder) {
@@ -98,6 +104,7 @@ export class ResultWriter {
     const inputs = entries?.flatMap(({ input }) => input ?? []) ?? names;
     this.#folder = folder;
     this.renamed = new RenamedFiles(folder);
+    this.earlier = new EarlierFolder(folder, inputs);
     this.names = inputs?.length ? inputs : undefined;
     this.tasks = entries?.length ?? tasks;
     this.recorder = recorder;
@@ -123,20 +130,17 @@ export class ResultWriter {
     const { index, reason, log, doubt } = result;
     const earlier = this.#failedOutputAt(index);
     const save = path === undefined ? undefined : () => this.#writeFile(path, result);
+    const keep = this.#keeper(index);
+    const hadLog = (this.recorder?.resultAt(index)?.log ?? this.#remarks.get(index)?.stderr) !== undefined;
     if (this.recorder === undefined) {
-      if (replaces && !(await this.#hasStored(path, result))) await this.remove(index);
+      if (replaces) await this.#makeWay(result, path !== undefined, keep);
       await save?.();
-    } else {
-      await this.#removeRemarks(index);
-      await this.recorder.write(result, save, replaces);
-    }
-    await this.#replaceFailedOutput(result, earlier);
+    } else await this.recorder.write(result, save, replaces ? keep : undefined);
+    await this.#replaceFailedOutput(result, earlier, keep);
     this.hasLogs ||= log !== undefined;
-    const stderr = log?.length ? logPath(this.#folder, index) : undefined;
-    if (stderr !== undefined) {
-      await writing(stderr, makeFolder(dirname(stderr)));
-      await (this.recorder === undefined ? replaceFile : writeNew)(stderr, log as Uint8Array);
-    }
+    const stderr = log?.length ? await this.#writeLog(index, log, keep) : undefined;
+    if (hadLog && stderr === undefined) await keep(logPath(this.#folder, index));
+    this.#remarks.delete(index);
     const unverified = doubt === "unverified" || undefined;
     if ((reason ?? stderr ?? unverified) !== undefined) this.#remarks.set(index, { reason, stderr, unverified });
     this.outcomes.set(result);
@@ -144,12 +148,13 @@ export class ResultWriter {
 
   /** Makes room for another result of a task, however the one before had ended. */
   async remove(index: number): Promise<void> {
-    const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
-    await this.#removeRemarks(index);
-    await removeFailedOutput(this.#folder, this.#failedOutputAt(index));
+    const keep = this.#keeper(index);
+    const failedOutput = this.#failedOutputAt(index);
+    await (this.recorder === undefined ? keep(this.#pathOf(index)) : this.recorder.remove(index, keep));
+    await keep(logPath(this.#folder, index));
+    await clearFailedOutput(this.#folder, failedOutput, keep);
+    this.#remarks.delete(index);
     this.#failedOutputs.delete(index);
-    if (this.recorder !== undefined) await this.recorder.remove(index);
-    else if (path !== undefined) await rm(path, { recursive: true, force: true });
     this.#printed.delete(index);
     this.outcomes.delete(index);
   }
@@ -186,37 +191,56 @@ export class ResultWriter {
     return [...this.outcomes.failures().take(LISTED)].flatMap(({ index }) => this.written(index) ?? []);
   }
 
-  /** Whether a large output is in place, so that it need not be fetched again. */
-  async #hasStored(path: string | undefined, { index, stored }: Computed): Promise<boolean> {
-    if (path === undefined || stored === undefined || this.written(index) !== undefined) return false;
-    for (const [name, file] of (await layoutOf(path, stored)).files) {
-      if (!(await hasContent(join(path, name), file, this.downloads.signal))) return false;
-    }
-    return true;
+  /** Call it before the task's result changes: the index of earlier results says how it had ended. */
+  #keeper(index: number): Keep {
+    const state = this.recorder?.state;
+    const ended = this.recorder?.resultAt(index) ?? this.outcomes.get(index);
+    return async (path) => {
+      const input = this.names?.[index] ?? (await this.rowOf?.(index));
+      const status = ended === undefined ? "replaced" : `replaced: ${outcome({ ...ended, trap: trapOf(ended) })}`;
+      const job = state?.runs[state.entries[index]?.run ?? -1]?.id;
+      await this.earlier.take([{ path, name: relative(this.#folder, path), input, status, job }]);
+    };
+  }
+
+  /** Without a record, whatever differs from the new result may be the user's. What equals it is not fetched again. */
+  async #makeWay(result: Computed, hasFile: boolean, keep: Keep): Promise<void> {
+    const path = this.#pathOf(result.index);
+    const found = hasFile ? await compareWithResult(path, result, this.downloads.signal) : undefined;
+    if (found === undefined || found.edited.length > 0) await keep(path);
+    else if (!found.isComplete) await removeResults([found]);
+    this.#printed.delete(result.index);
+  }
+
+  async #writeLog(index: number, log: Uint8Array, keep: Keep): Promise<string> {
+    const path = logPath(this.#folder, index);
+    await writing(path, makeFolder(dirname(path)));
+    if (await writeNew(path, log)) return path;
+    await keep(path);
+    await writeNew(path, log);
+    return path;
+  }
+
+  #pathOf(index: number): string {
+    return join(this.#folder, resultName(index, this.tasks, this.names?.[index]));
   }
 
   #failedOutputAt(index: number): FailedOutput | undefined {
     return this.recorder?.resultAt(index)?.failedOutput ?? this.#failedOutputs.get(index);
   }
 
-  async #replaceFailedOutput(result: Computed, earlier: FailedOutput | undefined): Promise<void> {
+  async #replaceFailedOutput(result: Computed, earlier: FailedOutput | undefined, keep: Keep): Promise<void> {
     const { index, output, stored, trap } = result;
     const input = this.names?.[index];
     if (input === undefined || trap === UNDELIVERED) return;
+    const write = (path: string): Promise<void> => this.#writeFile(path, result);
     let saved: FailedOutput | undefined;
     if (outcome(result) === "ok" || (stored?.size ?? output.length) === 0)
-      await removeFailedOutput(this.#folder, earlier);
-    else saved = await saveFailedOutput(this.#folder, input, result, earlier, (path) => this.#writeFile(path, result));
+      await clearFailedOutput(this.#folder, earlier, keep);
+    else saved = await saveFailedOutput(this.#folder, input, result, earlier, write, keep);
     if (this.recorder !== undefined) await this.recorder.noteFailedOutput(index, saved);
     else if (saved === undefined) this.#failedOutputs.delete(index);
     else this.#failedOutputs.set(index, saved);
-  }
-
-  async #removeRemarks(index: number): Promise<void> {
-    const path = logPath(this.#folder, index);
-    if (this.recorder !== undefined) await removeLog(path, this.recorder.resultAt(index)?.log);
-    else if (this.#remarks.has(index)) await rm(path, { force: true });
-    this.#remarks.delete(index);
   }
 
   #placeOf(

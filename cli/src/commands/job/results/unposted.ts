@@ -42,7 +42,7 @@ export async function writeUnposted(
   }
   const id = (results.length === 0 ? unchangedRun(plan)?.id : undefined) ?? ownName();
   const out = options.out ?? `conun-${id}`;
-  await using assignment = new Assignment(plan, signal);
+  await using assignment = new Assignment(plan, context);
   await assignment.assign(id);
   await remember(id);
   const folder = new ResultsFolder(out);
@@ -52,9 +52,9 @@ export async function writeUnposted(
   for (const result of results) await writer.write({ ...result, index: writer.indexOf(result.index) as number });
   if (results.length > 0) await recorder?.end("final");
   // The index lists costs, so only a folder with earlier results has one.
-  const indexNote = state && inputs.files && (await folder.writeIndex(indexText(inputs.files, writer), recorder));
+  const indexNote = state && inputs.files && (await folder.writeIndex(indexText(inputs.files, writer), writer));
   const tableNote = options.join && (await writeTable(id, writer));
-  const { samples } = await readRecord(id);
+  const { samples, seed } = await readRecord(id);
   const { path: samplesFile, text: bySample } = await folder.writeSamples(samples, writer);
   for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
 
@@ -68,7 +68,7 @@ export async function writeUnposted(
   )?.id;
   const ok = failed.length + missing === 0;
   context.out.result(
-    { ok, posted: false, jobId, out, samplesFile, tasks, written, reused, missing, failed, windowEnd },
+    { ok, posted: false, jobId, seed, out, samplesFile, tasks, written, reused, missing, failed, windowEnd },
     pairs([
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
       ["by sample", bySample],
@@ -85,5 +85,6 @@ export async function writeUnposted(
 function unchangedRun(plan: RerunPlan | undefined): Run | undefined {
   const latest = plan?.state && latestRun(plan.state);
   const isInPlace = plan?.tasks.every(({ name, reused }) => name === reused?.name);
-  return isInPlace && latest?.command?.work === plan?.command.work ? latest : undefined;
+  const isSame = latest?.command?.work === plan?.command.work && latest?.command?.program === plan?.command.program;
+  return isInPlace && isSame ? latest : undefined;
 }

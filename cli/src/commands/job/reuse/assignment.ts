@@ -1,5 +1,7 @@
 import { resolve } from "node:path";
+import type { Context } from "../../../globals.ts";
 import { type JobRecord, updateRecord } from "../record/record.ts";
+import { earlierText } from "../results/earlier.ts";
 import { ResultsFolder } from "../results/folder.ts";
 import type { RerunPlan } from "./rerun.ts";
 import { postedOf } from "./select.ts";
@@ -7,13 +9,13 @@ import { postedOf } from "./select.ts";
 /** Records which job computes a plan's tasks, and then keeps other commands from changing the folder. */
 export class Assignment implements AsyncDisposable {
   readonly #plan: RerunPlan | undefined;
-  readonly #signal: AbortSignal;
+  readonly #context: Context;
   #id: string | undefined;
   #writing: AsyncDisposable | undefined;
 
-  constructor(plan: RerunPlan | undefined, signal: AbortSignal) {
+  constructor(plan: RerunPlan | undefined, context: Context) {
     this.#plan = plan;
-    this.#signal = signal;
+    this.#context = context;
   }
 
   /** Call it before the job is paid. @throws CliError OUTPUT_EXISTS if the folder has changed since the plan was made. */
@@ -23,7 +25,10 @@ export class Assignment implements AsyncDisposable {
     const { out, command } = plan;
     await updateRecord(id, ({ postedFor = out && resolve(out) }) => ({ ...jobRecordOf(plan), postedFor }));
     this.#id = id;
-    if (out !== undefined) this.#writing = await new ResultsFolder(out).assign({ id, command }, plan, this.#signal);
+    if (out === undefined) return;
+    const assigned = await new ResultsFolder(out).assign({ id, command }, plan, this.#context.signal);
+    this.#writing = assigned;
+    if (assigned.earlier !== undefined) this.#context.out.note(earlierText(assigned.earlier));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

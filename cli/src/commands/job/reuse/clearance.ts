@@ -2,17 +2,19 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { allEntries, type Entry, type FolderState, hasSucceeded, isSetAside } from "../record/folder-state.ts";
+import { allEntries, type Entry, type FolderState, isHidden } from "../record/folder-state.ts";
 import { type Inspection, inspect } from "../results/own-files.ts";
 import type { SelectedTask } from "./select.ts";
 
 export interface Clearance {
-  /** Outdated results that are intact. */
-  readonly intact: readonly Entry[];
-  /** The others, and whatever else is at the name of a new result. */
-  readonly outdated: readonly Inspection[];
-  /** Results of input files that are gone, and those set aside before. Nothing needs their names, so they stay. */
-  readonly leftovers: Entry[];
+  /** Results that move aside. */
+  readonly outdated: readonly Entry[];
+  /** The user's files in these, and at the names of new results. */
+  readonly edited: readonly string[];
+  /** What is at those names and belongs to no result, such as an empty folder. */
+  readonly strays: readonly Inspection[];
+  /** Results of input files that are gone, and those that have moved aside before. Nothing needs their names, so they stay. */
+  readonly leftovers: readonly Entry[];
 }
 
 export async function planClearance(
@@ -21,24 +23,24 @@ export async function planClearance(
   tasks: readonly SelectedTask[],
   signal: AbortSignal,
 ): Promise<Clearance> {
-  const intact: Entry[] = [];
-  const outdated: Inspection[] = [];
+  const outdated: Entry[] = [];
+  const edited: (readonly string[])[] = [];
+  const strays: Inspection[] = [];
   const leftovers: Entry[] = [];
-  if (state === undefined) return { intact, outdated, leftovers };
+  if (state === undefined) return { outdated, edited: [], strays, leftovers };
   const reusedNames = new Set(tasks.map(({ reused }) => reused?.name));
   const newNames = new Set(tasks.map(({ name }) => name));
   for (const entry of allEntries(state)) {
-    const { name, input, result } = entry;
+    const { name, input, result, isEarlier } = entry;
     if (result === undefined) continue;
-    const isNeeded = newNames.delete(name);
+    const isNeeded = !isEarlier && newNames.delete(name);
     const path = join(out, name);
-    if (reusedNames.has(name)) continue;
-    if (isNeeded || (input === undefined && !isSetAside(entry))) {
-      const found = await inspect(path, result.files, signal);
-      if (hasSucceeded(entry) && found.isComplete && found.edited.length === 0) intact.push(entry);
-      else outdated.push(found);
-    } else if (existsSync(path)) leftovers.push(entry);
+    if (reusedNames.has(name) || !existsSync(path)) continue;
+    if (isNeeded || isHidden(entry) || (input === undefined && !isEarlier)) {
+      outdated.push(entry);
+      edited.push((await inspect(path, result.files, signal)).edited);
+    } else leftovers.push(entry);
   }
-  for (const name of newNames) outdated.push(await inspect(join(out, name), [], signal));
-  return { intact, outdated, leftovers };
+  for (const name of newNames) strays.push(await inspect(join(out, name), [], signal));
+  return { outdated, edited: [...edited, ...strays.map((one) => one.edited)].flat(), strays, leftovers };
 }

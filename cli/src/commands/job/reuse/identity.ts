@@ -19,7 +19,7 @@ export function digestOf(value: unknown, bytes: Uint8Array = new Uint8Array(0)):
     .slice(0, DIGEST_CHARACTERS);
 }
 
-/** Limits and prices do not count. The kind of verification does, because a result must have the guarantee that is asked for. */
+/** Limits and prices do not count, but threads and GPUs do. So does the kind of verification, because a result must have the guarantee that is asked for. */
 export function programIdentity({ id, name, bytes, traits }: LoadedProgram, options: JobOptions): string {
   const { resolver = "proofs", replicas = 1, confidence } = estimateOptions(options);
   const guarantee = [options.private === true, resolver, replicas, ...(confidence === undefined ? [] : [confidence])];
@@ -28,7 +28,15 @@ export function programIdentity({ id, name, bytes, traits }: LoadedProgram, opti
   const image = [config, ...layers].map(({ digest }) => digest);
   // These two follow from the image, and earlier releases derived them from fewer images.
   const { CONUN_CUDA: _cuda, CONUN_ROCM: _rocm, ...variables } = environment;
-  return digestOf([guarantee, platform, image, command, variables, traits.mounts ?? []]);
+  return withProcessors(digestOf([guarantee, platform, image, command, variables, traits.mounts ?? []]), bytes);
+}
+
+export const withoutProcessors = (identity: string): string => identity.replace(/ .*/, "");
+
+/** An identity with the threads and GPUs of a container program, which may divide its work and its random numbers by them. */
+export function withProcessors(identity: string, program: Uint8Array): string {
+  const { threads, gpus } = decodeContainerProgram(program);
+  return `${withoutProcessors(identity)} ${threads} ${gpus}`;
 }
 
 export async function readTask(input: TaskInput): Promise<Task> {

@@ -24,6 +24,7 @@ import {
   type Refreshed,
   runIndex,
 } from "../record/folder-state.ts";
+import type { Seed } from "../record/seed.ts";
 import { type Arrangement, ResultsFolder } from "../results/folder.ts";
 import { INDEX, resultName } from "../results/names.ts";
 import { inspect, refuseEdited } from "../results/own-files.ts";
@@ -32,9 +33,9 @@ import { isEditedTable } from "../results/table-file.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
 import { planClearance } from "./clearance.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
-import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
+import { digestOf, programIdentity, readTask, taskKey, withoutProcessors } from "./identity.ts";
 import { keepResultsOfLostJob } from "./lost-job.ts";
-import { describeOtherProcessors } from "./processors.ts";
+import { sameProgramTest } from "./same-program.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
 
 const INSPECTED_AT_ONCE = 8;
@@ -60,12 +61,14 @@ export interface RerunPlan extends Arrangement {
 /** A command, and the folder that holds earlier results. */
 interface Comparison {
   readonly folder: ResultsFolder;
+  readonly state: FolderState;
   readonly options: RerunOptions;
   readonly command: CommandIdentity;
   readonly wanted: readonly WantedTask[];
 }
 
 /**
+ * @param seed The one that the options name, or that was chosen for them.
  * @returns Undefined if the job is too large for a record.
  * @throws CliError OUTPUT_EXISTS if the command would destroy edited files or unrelated results.
  */
@@ -75,12 +78,13 @@ export async function planRerun(
   program: LoadedProgram,
   inputs: MapInputs,
   options: RerunOptions,
+  seed: Seed,
 ): Promise<RerunPlan | undefined> {
   if (inputs.count > MAX_RECORDED_TASKS) return undefined;
   const { signal } = context;
   const { out, wait } = options;
-  const wanted = await doing(context.out, "hashing the inputs", false, () => wantedTasks(inputs, options, signal));
-  const command = identify(program, inputs, wanted, options);
+  const wanted = await doing(context.out, "hashing the inputs", false, () => wantedTasks(inputs, seed, signal));
+  const command = { ...identify(program, inputs, wanted, options), seed: String(seed) };
   const whole = { command, tasks: wanted.map((task, seedIndex) => ({ ...task, seedIndex })) };
   if (out === undefined) return whole;
   const folder = new ResultsFolder(out);
@@ -102,10 +106,10 @@ export async function planRerun(
   await folder.requireNoWriter();
   const mayReuse = program.traits.mounts === undefined || options.reuseMounted === true;
   if (!mayReuse) context.out.note("all tasks run again, because mounted data may have changed; see --reuse-mounted");
-  return planChanges(context, conun, { folder, options: waiting, command, wanted }, program, mayReuse);
+  return planChanges(context, conun, { folder, state, options: waiting, command, wanted }, program, mayReuse);
 }
 
-async function wantedTasks(inputs: MapInputs, { seed }: JobOptions, signal: AbortSignal): Promise<WantedTask[]> {
+async function wantedTasks(inputs: MapInputs, seed: Seed, signal: AbortSignal): Promise<WantedTask[]> {
   const tasks: WantedTask[] = [];
   for await (const task of inputs.read()) {
     signal.throwIfAborted();
@@ -135,7 +139,8 @@ function identify(
   return {
     program,
     sources: sources.map((one) => digestOf(one)),
-    work: digestOf([program, wanted, options.seed !== undefined]),
+    // `options` covers the threads and GPUs.
+    work: digestOf([withoutProcessors(program), wanted, options.seed !== undefined]),
     options: digestOf([loaded.id, estimateOptions(options), options.reuseMounted]),
   };
 }
@@ -170,12 +175,12 @@ async function planChanges(
   const { folder, options, command, wanted } = comparison;
   const out = folder.path;
   const keys = new Set<string | undefined>(mayReuse ? wanted.map(({ key }) => key) : []);
-  const isWanted = ({ key, run = -1, result }: Entry, { runs }: FolderState): boolean =>
-    keys.has(key) && (result ?? runs[run]?.command)?.program === command.program;
+  const hasProgram = await sameProgramTest(conun, program, command, comparison.state, signal);
+  const isWanted = (entry: Entry): boolean => keys.has(entry.key) && hasProgram(entry);
   const earlier = await refreshEarlier(context, conun, out, options, isWanted);
   const state = (await folder.read(signal)) as FolderState;
   const candidates = allEntries(state).filter(
-    (entry) => isWanted(entry, state) && hasSucceeded(entry) && isConfirmed(entry, earlier),
+    (entry) => isWanted(entry) && hasSucceeded(entry) && isConfirmed(entry, earlier),
   );
   const inspected = await doing(context.out, "checking the earlier results", false, () =>
     mapAtOnce(INSPECTED_AT_ONCE, candidates, async (entry) => {
@@ -187,8 +192,6 @@ async function planChanges(
   await reviewChanges(context, comparison, state, tasks);
   const kept = tasks.flatMap(({ reused }) => (reused && edits.get(reused)) ?? []);
   if (kept.length > 0) context.out.note(`warning: keeping files that were edited or added: ${listed(kept)}`);
-  const warning = await describeOtherProcessors(conun, program, state, tasks, signal);
-  if (warning !== undefined) context.out.note(warning);
   return { command, tasks, out, table: options.join, state, earlier };
 }
 
@@ -211,18 +214,17 @@ async function reviewChanges(
     const hint = "Choose another folder with --out, or move the files away.";
     throw cliError("OUTPUT_EXISTS", `${out} holds the results of an earlier job with other inputs.`, { hint });
   }
-  const { intact, outdated, leftovers } = await planClearance(out, state, tasks, context.signal);
-  const conflicts = outdated.flatMap(({ edited }) => edited);
+  const { outdated, edited, leftovers } = await planClearance(out, state, tasks, context.signal);
+  const conflicts = [...edited];
   for (const table of [isNamed ? join(out, INDEX) : undefined, options.join]) {
     if (table !== undefined && (await isEditedTable(table, state.tables))) conflicts.push(table);
   }
   refuseEdited(conflicts);
 
   const posted = postedOf(tasks).length;
-  const removed = intact.length + outdated.filter(({ own }) => own.length > 0).length;
-  const removal = removed === 0 ? "" : `, ${count(removed, "outdated result")} to remove`;
+  const aside = outdated.length === 0 ? "" : `, ${count(outdated.length, "outdated result")} to move aside`;
   const reuse = `reusing ${tasks.length - posted} of ${count(tasks.length, "result")} in ${out}`;
-  context.out.note(`${reuse}; ${count(posted, "task")} to run${removal}`);
+  context.out.note(`${reuse}; ${count(posted, "task")} to run${aside}`);
   const orphans = leftovers.filter((entry) => !isSetAside(entry)).map(({ name }) => join(out, name));
   if (orphans.length > 0) context.out.note(`warning: keeping results whose inputs are gone: ${listed(orphans)}`);
 }

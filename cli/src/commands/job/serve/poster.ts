@@ -13,6 +13,7 @@ import { withInputs } from "../inputs/with-inputs.ts";
 import { namesOf } from "../record/program-name.ts";
 import { updateRecord } from "../record/record.ts";
 import { forgetCheckpoint } from "../submit/checkpoint.ts";
+import { chooseSeed } from "../submit/job-seed.ts";
 import { type JobOrder, postJob } from "../submit/post.ts";
 import { poolOf } from "./machines.ts";
 import type { MapArguments } from "./protocol.ts";
@@ -45,7 +46,10 @@ export class Poster {
       const staged = await stageInputs(context, conun, program, loaded, inputs, options);
       this.#uploads.applyTo(staged.program);
       const order = { ...staged, options, out: options.out, review, onSending };
-      const job = await postJob(context, conun, order, bar).finally(() => forgetCheckpoint(staged.inputs, loaded.name));
+      await using seed = await chooseSeed(context, conun, order);
+      const job = await postJob(context, conun, { ...order, seed }, bar).finally(() =>
+        forgetCheckpoint(staged.inputs, loaded.name),
+      );
       if (job === undefined) throw cliError("USAGE", "Nothing was posted (--dry-run).");
       return job;
     });

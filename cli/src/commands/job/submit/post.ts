@@ -1,5 +1,4 @@
 /** What `job run`, `map` and `retry` ask and show while the SDK posts their job. */
-import { resolve } from "node:path";
 import type { EstimateOptions, Job, LoadedProgram } from "@conun/sdk";
 import { defaultJobName, Posting, type PostingHooks, type Resumed } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
@@ -16,6 +15,7 @@ import { checkTable } from "../results/joined.ts";
 import { checkFolder } from "../results/results.ts";
 import { requireDistinctNames } from "../results/writable-names.ts";
 import { openCheckpoint } from "./checkpoint.ts";
+import type { HeldSeed } from "./drawn-seed.ts";
 import type { InputsBar } from "./inputs-bar.ts";
 import { postingStore } from "./unfinished.ts";
 
@@ -26,6 +26,8 @@ export interface JobOrder
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "origin" | "notes" | "close">;
   readonly options: JobOptions & Pick<ContainerOptions, "command"> & { readonly wait?: boolean | undefined };
+  /** From `chooseSeed`. Undefined if each task has its own. */
+  readonly seed?: HeldSeed;
   /** Takes the place of the default name. */
   readonly name?: string | undefined;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
@@ -51,18 +53,23 @@ export async function postJob(
   order: JobOrder,
   bar: InputsBar,
 ): Promise<Job | undefined> {
-  const { program, inputs, options, out } = order;
+  const { program, inputs, out } = order;
+  const options = { ...order.options, seed: order.seed?.value ?? 0n };
   const chosen = estimateOptions(options);
-  const command = [program.id, program.name, inputs.place, out === undefined ? null : resolve(out), chosen];
   const known = { taskCount: inputs.count, onWarning: warnOnce(context) };
   const posting = new Posting(
     conun,
     { program, inputs: inputs.read, options: { ...chosen, ...known, signal: context.signal } },
-    { store: postingStore(conun.client, command), stamp: () => inputs.stamp(0, inputs.count) },
+    { store: postingStore(conun.client, order, options.seed), stamp: () => inputs.stamp(0, inputs.count) },
   );
   const resumed = context.dryRun ? undefined : await posting.resume();
   if (resumed !== undefined) context.out.note(describeResumed(resumed));
-  if (resumed !== undefined && "job" in resumed) return resumed.job;
+  const useSeed = async (jobId: string): Promise<void> => {
+    if (order.seed === undefined) return;
+    await order.seed.markUsed();
+    await updateRecord(jobId, { seed: String(options.seed) });
+  };
+  if (resumed !== undefined && "job" in resumed) return useSeed(resumed.job.id).then(() => resumed.job);
 
   // The folder may hold results of the job that is replaced, or such as were compared with its record.
   const replaced = resumed?.kind === "changed" ? undefined : resumed?.jobId;
@@ -70,7 +77,13 @@ export async function postJob(
   if (out !== undefined && !context.dryRun) await checkFolder(out, isRepeated, inputs.files);
   if (options.wait !== false && !context.dryRun) await requireDistinctNames(out ?? ".", inputs.files ?? []);
   if (order.table !== undefined) await checkTable(order.table, isRepeated);
-  const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, { ...order, ...known });
+  const takeOwn: Known["takeOwn"] =
+    order.takeOwn &&
+    (async (results) => {
+      await order.seed?.markUsed();
+      await order.takeOwn?.(results);
+    });
+  const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, { ...order, ...known, takeOwn });
   if (agreed === undefined) return undefined;
 
   using shown = showPreparing(context.out, program);
@@ -98,6 +111,7 @@ export async function postJob(
       if (replaced !== undefined && out !== undefined) await new ResultsFolder(out).unmark(replaced);
     },
     onSending: async (jobId, { spec, trial }) => {
+      await useSeed(jobId);
       await order.onSending?.(jobId);
       if (trial === undefined || trial.topUp === 0n) return;
       await updateRecord(jobId, { budget: String(spec.budget + trial.topUp) });

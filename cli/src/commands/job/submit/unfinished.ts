@@ -1,23 +1,47 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile, rm } from "node:fs/promises";
-import { join } from "node:path";
-import { ConunError } from "@conun/sdk";
+import { join, resolve } from "node:path";
+import { ConunError, type LoadedProgram } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { idOf, type PostingStore, type StoredPosting } from "@conun/sdk/internal/request";
 import { type Conun, conunPaths } from "@conun/sdk/node";
+import { estimateOptions, type JobOptions } from "../options.ts";
+import type { Seed } from "../record/seed.ts";
 
 const folder = () => join(conunPaths().data, "maps");
 const BIGINT = /^\d+n$/;
 
+/** All that makes a command the same. */
+export interface PostingCommand {
+  readonly program: Pick<LoadedProgram, "id" | "name">;
+  readonly inputs: { readonly place: string };
+  readonly options: JobOptions;
+  readonly out: string | undefined;
+}
+
+export function commandOf({ program, inputs, options, out }: PostingCommand): unknown[] {
+  return [program.id, program.name, inputs.place, out === undefined ? null : resolve(out), estimateOptions(options)];
+}
+
+function nameOf({ chainId, deployment, address }: Conun["client"], command: PostingCommand): string {
+  const text = toText([chainId, deployment.market, address, commandOf(command)]);
+  return createHash("sha256").update(text).digest("hex").slice(0, 32);
+}
+
+/** The seeds with which a command that names none has unfinished jobs. */
+export async function unfinishedSeeds(client: Conun["client"], command: PostingCommand): Promise<bigint[]> {
+  const pattern = new RegExp(`^${nameOf(client, command)}(?:\\.(\\d+))?\\.json$`);
+  const matches = (await readdir(folder()).catch(() => [])).map((name) => pattern.exec(name));
+  return matches.flatMap((match) => (match === null ? [] : BigInt(match[1] ?? 0)));
+}
+
 /**
  * What a command has posted, kept on this machine until its results are there: the same command, run again, goes on with
  * the same job, and nothing is paid twice.
- *
- * @param command All that makes a command the same.
  */
-export function postingStore({ chainId, deployment, address }: Conun["client"], command: unknown): PostingStore {
-  const text = toText([chainId, deployment.market, address, command]);
-  const path = join(folder(), `${createHash("sha256").update(text).digest("hex").slice(0, 32)}.json`);
+export function postingStore(client: Conun["client"], command: PostingCommand, seed: Seed): PostingStore {
+  const chosen = command.options.seed === undefined && seed !== 0n ? `.${seed}` : "";
+  const path = join(folder(), `${nameOf(client, command)}${chosen}.json`);
   return {
     read: () => readJob(path),
     add: async (posting) => {

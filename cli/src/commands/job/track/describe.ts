@@ -24,6 +24,7 @@ import { type Columns, count, pairs, type Row, table, timeText } from "../../../
 import { attachJob, shortId } from "../job-id.ts";
 import { type JobNames, jobNames } from "../job-names.ts";
 import { judgeOf } from "../plan/confirm.ts";
+import { readRecord } from "../record/record.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { disputesText, openDisputes } from "./disputes.ts";
 import { type Family, familyOf } from "./family.ts";
@@ -56,10 +57,12 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const stream = isInStream(job) ? await describeStream(context, conun, job, names, titles) : undefined;
   const runJobs = segments?.jobs.map(({ id }) => id);
   const disputes = await openDisputes(job.client, state, runJobs, context.signal);
+  const { seed } = await readRecord(job.id);
   const value = {
     ok: true,
     ...summary,
     name,
+    seed,
     ...family,
     user: names.user(state.spec.requester),
     machines: Object.fromEntries([...new Set(operators)].map((operator) => [operator, names.label(operator)])),
@@ -72,7 +75,7 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     ...(stream && { stream: stream.value }),
   };
   const mayRun = await isComputedUnclaimed(context, job.client, names.withStop(state), { names, now, leases });
-  const circumstances = { name, postedTime, windowEnd, guarantee, family, leases, names, now, mayRun };
+  const circumstances = { name, seed, postedTime, windowEnd, guarantee, family, leases, names, now, mayRun };
   const text = (wordsFor(context).isLab ? describeInLab : describeState)(state, circumstances) + disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
@@ -121,6 +124,7 @@ function batchesOf(state: JobState): BatchState[] {
 
 interface Circumstances {
   readonly name: string | undefined;
+  readonly seed: string | undefined;
   readonly postedTime: number;
   readonly windowEnd: number | undefined;
   readonly guarantee: Guarantee | undefined;
@@ -165,6 +169,7 @@ function describeInLab(state: JobState, circumstances: Circumstances): string {
       [`${family.role} of`, family.parent],
       ["user", names.user(spec.requester)],
       ["tasks", `${spec.taskCount} in batches of ${spec.batchSize}`],
+      ["seed", circumstances.seed],
       ["posted", timeText(postedTime)],
       ["data", guarantee && dataText(guarantee.isPrivate)],
       ["used", LAB_WORDS.amount(state.spent)],
@@ -194,6 +199,7 @@ function describeState(state: JobState, circumstances: Circumstances): string {
         "tasks",
         `${spec.taskCount} in batches of ${spec.batchSize}, ${spec.replicas} replicas (at most ${spec.maxReplicas})`,
       ],
+      ["seed", circumstances.seed],
       ["posted", `${timeText(postedTime)}, in block ${state.postedBlock}`],
       ["claimable until", timeText(spec.postingDeadline)],
       ["guarantee", guarantee === undefined ? "unknown" : guaranteeText(guarantee, spec, names)],

@@ -1,0 +1,35 @@
+/** Chooses the seed of a job that names none, so that unseeded jobs draw different samples. */
+import { keccak, toHex } from "@conun/vm";
+import type { Address } from "../../protocol/primitives.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
+import { jobSeedOf } from "./inputs.ts";
+
+/** A chosen seed has at most 15 digits, so it can be copied by hand, and JSON and TOML keep it exactly. */
+const SEED_BYTES = 6;
+
+type SeedOptions = Parameters<typeof jobSeedOf>[0];
+
+const seedOf = (bytes: Uint8Array): bigint => BigInt(toHex(bytes.subarray(0, SEED_BYTES)));
+
+export const drawSeed = (): bigint => seedOf(crypto.getRandomValues(new Uint8Array(SEED_BYTES)));
+
+/** A repeated request must describe the job that its key has posted, so its seed follows from the key and the account. */
+export const seedOfKey = (requester: Address | undefined, key: string): bigint =>
+  seedOf(keccak(new TextEncoder().encode(`conun/v1/seed\0${requester?.toLowerCase() ?? ""}\0${key}`)));
+
+/** The seed that the options name, or else that of their key, that of their measurement, or a new one. */
+export function chooseSeed(
+  requester: Address | undefined,
+  options: SeedOptions & {
+    readonly key?: string | undefined;
+    readonly measured?: { readonly seed?: JobSeed | undefined } | undefined;
+  },
+): JobSeed {
+  const { key, measured } = options;
+  return jobSeedOf(options) ?? (key === undefined ? (measured?.seed ?? drawSeed()) : seedOfKey(requester, key));
+}
+
+/** The options that name a seed. */
+export const seedOptions = (seed: JobSeed): SeedOptions => (seed === "index" ? { seeding: seed } : { seed });
+
+export const isSameSeed = (a: JobSeed | undefined, b: JobSeed | undefined): boolean => String(a) === String(b);
