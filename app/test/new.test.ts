@@ -1,6 +1,7 @@
 import { con, type Estimate } from "@conun/sdk";
 import type { TableError } from "@conun/sdk/tables";
 import { expect } from "chai";
+import { describeSeed, seedIn } from "../src/core/job-seed.ts";
 import { doubtOf } from "../src/core/new-doubt.ts";
 import { type InputKind, type Inputs, inputsOfKind, isProgram, programFrom } from "../src/core/new-draft.ts";
 import { failureOf } from "../src/core/new-failure.ts";
@@ -129,20 +130,23 @@ describe("a draft of a job", () => {
 
   it("hands settings on as the command line does, and names the one that is wrong", () => {
     const settings = { budget: "1.5", resolver: "votes", memory: "64", steps: "9007199254740993", replicas: " " };
-    const options = optionsOf({ settings });
+    const options = optionsOf({ settings }, "key");
     expect(options.budget).to.equal(con("1.5"));
     expect(options.resolver).to.equal("votes");
     expect(options.replicas).to.equal(undefined);
     expect(options.limits).to.include({ memoryBytes: 64 * 2 ** 20, steps: 9_007_199_254_740_993n });
     for (const setting of ["budget", "replicas", "steps", "window", "seed"] as const) {
-      expect(() => optionsOf({ settings: { [setting]: "-1" } }))
+      expect(() => optionsOf({ settings: { [setting]: "-1" } }, "key"))
         .to.throw(SettingWrong)
         .with.property("setting", setting);
     }
-    expect(optionsOf({ settings: { seed: " 9007199254740993 " } }).seed).to.equal(9_007_199_254_740_993n);
-    expect(() => optionsOf({ settings: { seed: String(2n ** 256n) } })).to.throw(SettingWrong);
+    expect(optionsOf({ settings: { seed: " 9007199254740993 " } }, "key").seed).to.equal(9_007_199_254_740_993n);
+    expect(() => optionsOf({ settings: { seed: String(2n ** 256n) } }, "key")).to.throw(SettingWrong);
+    const [first, again, other] = ["a", "a", "b"].map((key) => optionsOf({ settings }, key).seed);
+    expect([again === first, other === first]).to.eql([true, false]);
+    expect(seedIn(`${describeSeed(first)}\nSpot checks: confidence 0.99`)).to.equal(String(first));
     const project = `0x${"12".repeat(32)}`;
-    expect(optionsOf({ settings, project }), "projects pay for results by proofs alone").to.include({
+    expect(optionsOf({ settings, project }, "key"), "projects pay for results by proofs alone").to.include({
       ...{ project, resolver: "proofs" },
     });
   });

@@ -6,6 +6,7 @@ import {
   type JobRequest,
   parseField,
   refusalOf,
+  seedOfKey,
   toOptions,
 } from "@conun/sdk/internal/request";
 import { type Draft, SETTINGS, type Setting } from "./new-draft.ts";
@@ -26,8 +27,9 @@ export class SettingWrong extends Error {
  *
  * @throws SettingWrong
  */
-export function optionsOf({ settings, project }: Pick<Draft, "settings" | "project">): EstimateOptions {
-  let request: JobRequest = {};
+export function optionsOf({ settings, project }: Pick<Draft, "settings" | "project">, key: string): EstimateOptions {
+  // The trial runs before an account is chosen, and must have the seed of the job.
+  let request: JobRequest = { seed: seedOfKey(undefined, key) };
   for (const setting of SETTINGS) {
     const text = settings[setting]?.trim() ?? "";
     if (text === "") continue;

@@ -113,6 +113,7 @@ export const jobWords = texts({
     details: "Details",
     id: "Job",
     program: "Program",
+    seed: "Random seed",
     judge: "Verification",
     byProofs: "Optimistic job: anyone can prove a result wrong with a fraud proof, and its worker then loses stake.",
     byVotes: (n: number) =>
@@ -252,6 +253,7 @@ export const jobWords = texts({
     details: "자세히",
     id: "작업",
     program: "프로그램",
+    seed: "난수 시드",
     judge: "틀린 결과",
     byProofs: "누구나 결과가 틀렸음을 증명할 수 있습니다. 그러면 계산한 컴퓨터가 보증금을 잃습니다.",
     byVotes: (n: number) => `컴퓨터 ${n}대의 결과가 같아야 합니다. 과반수가 담합하면 틀린 결과가 확정될 수 있습니다.`,

@@ -19,7 +19,7 @@ function resultOf(result: TaskResult | undefined) {
 }
 
 /** The results of a request with their receipt, as JSON. */
-export function bodyOf({ route }: Order, part: Part, { chainId, deployment }: Client): string {
+export function bodyOf({ route, seeds }: Order, part: Part, { chainId, deployment }: Client): string {
   const { job, first, results, assurance } = part;
   const { id, spec } = job;
   const checks = Object.entries(Object.groupBy(results, (one) => one?.check ?? "missing"));
@@ -38,7 +38,7 @@ export function bodyOf({ route }: Order, part: Part, { chainId, deployment }: Cl
       finalResults: `conun job get ${id} --out results`,
     },
   };
-  const all = results.map(resultOf);
+  const all = results.map((result, index) => ({ ...resultOf(result), seed: seeds[index] }));
   return JSON.stringify(route === "run" ? { result: all[0], receipt } : { results: all, receipt });
 }
 

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { TaskInput } from "@conun/sdk";
-import { deriveSeed } from "@conun/sdk/storage";
+import { drawSeed } from "@conun/sdk/internal/request";
 import { taskSeed } from "@conun/vm";
 import { z } from "zod";
 import { Problem } from "../problem.ts";
@@ -14,6 +14,8 @@ export interface Order {
   readonly route: "run" | "map";
   readonly source: Source;
   readonly tasks: readonly TaskInput[];
+  /** The seed that each task has named, or that was drawn for it. */
+  readonly seeds: readonly number[];
   /** Limits of each task. */
   readonly steps: number;
   readonly outputBytes: number;
@@ -69,10 +71,12 @@ export function orderOf(route: Order["route"], body: Uint8Array, programs: Progr
   const { seconds = DEFAULTS.seconds, steps = Math.ceil(seconds * STEPS_A_SECOND), outputBytes } = asked;
   if (asked.seconds !== undefined && asked.steps !== undefined) throw invalid("Name seconds or steps, not both.");
   const source = programs.sourceOf(bounded(asked.program));
-  const tasks =
+  const read =
     "inputs" in asked
-      ? asked.inputs.map((input, index) => taskOf(input, index, source.name, ["inputs", index]))
-      : [taskOf(asked.input, 0, source.name, ["input"])];
+      ? asked.inputs.map((input, index) => taskOf(input, source.name, ["inputs", index]))
+      : [taskOf(asked.input, source.name, ["input"])];
+  const seeds = read.map(({ seed }) => seed ?? Number(drawSeed()));
+  const tasks = read.map((one, index) => ({ ...one, seed: taskSeed(seeds[index] as number) }));
   if (tasks.length * steps > LIMITS.totalSeconds * STEPS_A_SECOND) {
     throw invalid(`All tasks together may have ${LIMITS.totalSeconds} seconds: name fewer, or send fewer inputs.`);
   }
@@ -81,7 +85,8 @@ export function orderOf(route: Order["route"], body: Uint8Array, programs: Progr
   }
   const subject = `${route} ${createHash("sha256").update(body).digest("hex")}`;
   const bytes = body.length + tasks.length * outputBytes;
-  return { route, source, tasks, steps, outputBytes, kind: `${source.key} ${steps} ${outputBytes}`, subject, bytes };
+  const kind = `${source.key} ${steps} ${outputBytes}`;
+  return { route, source, tasks, seeds, steps, outputBytes, kind, subject, bytes };
 }
 
 function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
@@ -94,17 +99,22 @@ function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
   return asked;
 }
 
-/** As a value of a job's JSON. Its default seed depends on its input and its index in the request, not in the job that it joins. */
-function taskOf(input: unknown, index: number, name: string, place: readonly PropertyKey[]): TaskInput {
+interface RequestedTask {
+  readonly stdin: Uint8Array;
+  readonly args?: readonly string[];
+  readonly seed?: number | undefined;
+}
+
+/** As a value of a job's JSON. */
+function taskOf(input: unknown, name: string, place: readonly PropertyKey[]): RequestedTask {
   const keys = typeof input === "object" && input !== null ? Object.keys(input) : [];
   if (keys.length === 0 || !keys.every((key) => Object.hasOwn(task.shape, key))) {
     const stdin = utf8.encode(typeof input === "string" ? input : JSON.stringify(input));
-    return { stdin, seed: deriveSeed({ stdin }, index) };
+    return { stdin };
   }
   const { stdin, stdinBase64, args, seed } = checked(task, input, place);
   if (stdin !== undefined && stdinBase64 !== undefined) throw invalid("A task has stdin or stdinBase64, not both.");
-  const read = { stdin: stdinBase64 ?? utf8.encode(stdin), args: [name, ...args] };
-  return { ...read, seed: seed === undefined ? deriveSeed(read, index) : taskSeed(seed) };
+  return { stdin: stdinBase64 ?? utf8.encode(stdin), args: [name, ...args], seed };
 }
 
 const invalid = (message: string): Problem => new Problem(400, "REQUEST_INVALID", message);

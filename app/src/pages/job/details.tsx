@@ -1,5 +1,6 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { seedIn } from "../../core/job-seed.ts";
 import { jobHandle } from "../../data/job-handle.ts";
 import { useQuery } from "../../data/query.ts";
 import { Copy } from "../../parts/copy.tsx";
@@ -16,6 +17,10 @@ function judgeOf({ isProvable, replicas }: JobView): string {
 export function Details({ job, isTrusted }: { readonly job: JobView; readonly isTrusted: boolean }): JSX.Element {
   const handle = useQuery(`spec ${job.id}`, async () => (await jobHandle(job.id, job.postedBlock)).spec.programId);
   const program = handle.known.value.data;
+  const described = useQuery(`description ${job.id}`, async (signal) => {
+    return (await (await jobHandle(job.id, job.postedBlock)).manifest({ signal })).description;
+  });
+  const seed = seedIn(described.known.value.data ?? "");
   return (
     <details class="job-details">
       <summary>{t.details}</summary>
@@ -35,6 +40,14 @@ export function Details({ job, isTrusted }: { readonly job: JobView; readonly is
             <dt>{t.program}</dt>
             <dd>
               <code>{program}</code> <Copy text={program} />
+            </dd>
+          </>
+        )}
+        {seed === undefined ? null : (
+          <>
+            <dt>{t.seed}</dt>
+            <dd>
+              <code>{seed}</code> <Copy text={seed} />
             </dd>
           </>
         )}

@@ -164,7 +164,7 @@ export class Desk {
       show({ tried });
     };
     try {
-      const wish = { wish: "try", draft, network: at, version: this.version } as const;
+      const wish = { wish: "try", draft, network: at, version: this.version, key: this.key } as const;
       show({ state: "done", estimate: await this.workshop.fulfil(wish, hear, trying.signal), tried });
     } catch (error) {
       if (trying.signal.aborted) return;

@@ -26,6 +26,8 @@ export type DraftWish = {
   readonly network: Network;
   /** Changes with program and data: as long as it does not, the program is not made again. */
   readonly version: number;
+  /** Under which the job is posted once. Its default seed follows from it. */
+  readonly key: string;
 } & (
   | { readonly wish: "try" }
   | {
@@ -34,8 +36,7 @@ export type DraftWish = {
       readonly estimate: Estimate;
       /** What the results are, for whoever shows them. */
       readonly mediaType: string;
-      /** Under which the job is posted once; `again` if that may have happened before. */
-      readonly key: string;
+      /** Whether the job may have been posted before. */
       readonly again: boolean;
       /** The likely secrets that the user means to send. */
       readonly intended: readonly LikelySecret[];

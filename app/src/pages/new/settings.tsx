@@ -30,7 +30,7 @@ function chosen(setting: Exclude<Setting, "resolver">, { spec, measured }: Estim
     case "confidence":
       return "";
     case "seed":
-      return "0";
+      return String(measured?.seed ?? "");
   }
 }
 

@@ -7,6 +7,7 @@ import { TableError } from "@conun/sdk/tables";
 import { type TaskResult, trapName } from "@conun/vm";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
+import { describeSeed } from "../../core/job-seed.ts";
 import { moneyOf } from "../../core/money.ts";
 import type { Draft } from "../../core/new-draft.ts";
 import { failureOf } from "../../core/new-failure.ts";
@@ -115,7 +116,7 @@ async function fulfil(wish: DraftWish): Promise<Done> {
   const seen = await seeInputs(draft.inputs);
   tell({ news: "seen", seen });
   if (seen.count === 0) throw new Stopped({ problem: "noTasks" });
-  const options = optionsOf(draft);
+  const options = optionsOf(draft, wish.key);
   const conun = await connect(wish);
   try {
     const program = await programFor(conun, draft, version);
@@ -144,7 +145,7 @@ async function store(
   inputBytes: number,
 ): Promise<StoredJob | PostedBefore> {
   // The page posts with its own steps, and funds no run.
-  const options = { ...optionsOf(draft), key, checkpoints: false as const };
+  const options = { ...optionsOf(draft, key), key, checkpoints: false as const };
   const posting = new Posting(conun, { program, inputs: () => tasksOf(draft.inputs), options });
   try {
     const before = again ? await posting.find() : undefined;
@@ -158,6 +159,7 @@ async function store(
   const progress = (): void => tell({ news: "storing", bytes: Math.min(of, first + rest), of });
   const { spec, hint } = await posting.prepare({
     name: draft.title || draft.program.name,
+    description: describeSeed(options.seed ?? "index"),
     mediaType,
     budget: draft.project === undefined ? estimate.spec.budget : 0n,
     price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown
