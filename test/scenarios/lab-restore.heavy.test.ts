@@ -2,12 +2,15 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { startLab } from "../lib/lab.ts";
 import { backUp, restoreOnEmptyDisk } from "../lib/lab-backup.ts";
 import { testImage } from "../lib/podman.ts";
-import { postedBy, startPython } from "../lib/snakemake.ts";
+import { postedBy, startDesktop, startPython } from "../lib/snakemake.ts";
 import { describeSnakemake } from "../lib/snakemake-workspace.ts";
 import { until } from "../lib/until.ts";
 
+const START = "conun network start lab --closed --trusted";
 const PYTHON_MAP = "import conun; print(list(conun.map(abs, [-7], native=True)))";
 
 describeSnakemake(
@@ -80,5 +83,27 @@ describeSnakemake(
       expect(read("fetched/0.out").trim()).to.equal("meow");
     });
   },
-  "conun network start lab --closed --trusted",
+  START,
 );
+
+describeWithEngines("a job that runs during a lab's backup", function () {
+  this.timeout(900_000);
+
+  it("goes on, and its command gets all results from the restored server", async () => {
+    await using lab = await startLab(START);
+    await startDesktop(lab, "pc1");
+    const laptop = await lab.user("student");
+    const image = await testImage(lab.computer("image").folder);
+    const words = `conun job map --lines - --out out --image ${image} --early --`.split(" ");
+    const command = laptop.start([...words, "sh", "-c", "read n; sleep $n; echo $n"], { input: "0\n25\n60\n" });
+    const resultOf = (task) => join(laptop.folder, `out/${task}.out`);
+    const arrival = (task) => until(`result ${task}`, () => existsSync(resultOf(task)), { context: () => command.log });
+    await arrival(0);
+    await backUp(lab);
+    await arrival(1);
+    const { server, admit } = await restoreOnEmptyDisk(lab);
+    await server.run(`${admit} --yes`);
+    expect(await command.ended, command.log).to.equal(0);
+    expect([0, 1, 2].map((task) => readFileSync(resultOf(task), "utf8"))).to.deep.equal(["0\n", "25\n", "60\n"]);
+  });
+});
