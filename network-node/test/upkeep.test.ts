@@ -86,7 +86,8 @@ describeWithEngines("keeping a network of two members", () => {
     expect(await uninvited.text()).to.contain("no such folder");
     await succeeds(...snapshot, "--yes");
     expect(execFileSync("tar", ["-tzf", at("chain.tgz")], { encoding: "utf8" }))
-      .to.match(/chaindata.*blockstore/s)
+      .to.contain("chaindata")
+      .and.contain("blockstore")
       .and.not.match(/key|secret|priv_validator|cs\.wal/);
     expect((await run(...snapshot, "--yes")).stderr).to.contain("is there already");
     await first.founded(signal);

@@ -3,9 +3,9 @@
 // library's functions for whole folders remember every name.
 
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
-import { mkdir, rename, rm, stat, statfs } from "node:fs/promises";
+import { mkdir, readFile, rename, rm, stat, statfs, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { Readable, Writable } from "node:stream";
+import { Writable } from "node:stream";
 import { buffer, text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { constants, createGunzip, createGzip, gunzipSync } from "node:zlib";
@@ -57,14 +57,23 @@ export interface Contents {
 }
 
 async function addEntries(tar: TarPackController, { kind, genesis, folders }: Contents): Promise<void> {
-  const add = (name: string, size: number, content: Readable): Promise<void> =>
-    pipeline(content, Writable.fromWeb(tar.add({ name, size, type: "file", mode: 0o600, mtime: new Date() })));
+  const add = async (name: string, size: number, chunks: Iterable<Buffer> | AsyncIterable<Buffer>): Promise<void> => {
+    const entry = tar.add({ name, size, type: "file", mode: 0o600, mtime: new Date() }).getWriter();
+    for await (const chunk of chunks) await entry.write(chunk);
+    await entry.close();
+  };
   const id = Buffer.from(networkIdOf(genesis));
-  await add(`conun-${kind}.v${VERSIONS[kind]}`, id.length, Readable.from(id));
+  await add(`conun-${kind}.v${VERSIONS[kind]}`, id.length, [id]);
   for (const { source, prefix } of folders) {
     for await (const name of filesIn(source)) {
       const path = join(source, name);
-      await add(prefix + name, (await stat(path)).size, createReadStream(path, CHUNKS));
+      const { size } = await stat(path);
+      // Most files are small, and a stream for each would cost more than their content.
+      await add(
+        prefix + name,
+        size,
+        size <= CHUNKS.highWaterMark ? [await readFile(path)] : createReadStream(path, CHUNKS),
+      );
     }
   }
   tar.finalize();
@@ -144,7 +153,7 @@ export async function unpack(file: string, kind: Kind, to: string, signal: Abort
       if (freeBlocks < 0)
         throw networkError("ARCHIVE_INVALID", `${file} holds more than is free on this disk.`, NO_ROOM);
       await mkdir(dirname(join(to, name)), { recursive: true, mode: 0o700 });
-      await pipeline(body, createWriteStream(join(to, name), { flags: "wx", mode: 0o600 }));
+      await writeFile(join(to, name), body, { flag: "wx", mode: 0o600 });
     }
     await decoding;
   } catch (cause) {
