@@ -139,6 +139,14 @@ describe("work that is given no option", function () {
     expect(empty.stderr).to.match(/all 2 tasks that were run locally wrote nothing[\s\S]*Post this job anyway/);
   });
 
+  it("a program that prints a header of its own still gets the table's", async () => {
+    const work = `console.log("twice");
+      for (const row of text.trim().split("\\n").slice(1)) console.log(2 * row.split(",")[1]);`;
+    const table = await file("counts.csv", "mark,n\nx,1\n");
+    const { stderr } = await command("job", "estimate", await file("reader.js", READ + work), table);
+    expect(stderr).to.contain("below a header line (--rows header)");
+  });
+
   it("a file that lacks is named, though cells fail before it; with it, the table has what is printed beside a picture", async () => {
     const work = `const { n } = JSON.parse(text); if (!n) throw new Error("no n");
       const files = require("fs");

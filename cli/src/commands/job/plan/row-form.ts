@@ -32,7 +32,7 @@ export function formlessNotes({ notes, rows }: MapInputs): readonly string[] {
 }
 
 /**
- * The inputs in the first form with which the program writes something and ends well, if they are a table whose form nobody
+ * The inputs in the first form with which the program writes something about its row and ends well, if they are a table whose form nobody
  * has named; as cells if there is none. Only results decide, never time, so the same command finds the same form again.
  */
 export async function findRowForm(
@@ -49,18 +49,27 @@ export async function findRowForm(
   const { limits } = estimateOptions(options);
   /** The first form with which a row has failed, by the program's words. */
   const failed = new Map<string, RowForm>();
+  // Briefly: the usual form must not cost a long task twice.
+  const brief = { ...limits, steps: LONG_STEPS, seconds: undefined };
+  const measure = async (row: TaskInput, more: EstimateOptions["limits"]) =>
+    (await conun.estimate(program, [row], { limits: more, onMeasuring: showMeasuring(context), signal })).measured;
+  /** What the program prints without any row, such as the header of its own table. */
+  let withoutRow: ReturnType<typeof measure> | undefined;
   /** @param more Its limits. A row that is still at work when they end it has been read. */
   const works = async (
     row: TaskInput,
     form: RowForm | undefined,
     more: EstimateOptions["limits"],
   ): Promise<boolean> => {
-    const asked = { limits: more, onMeasuring: showMeasuring(context), signal };
-    const { measured } = await conun.estimate(program, [row], asked);
+    const measured = await measure(row, more);
     const words = describeFailures(measured);
     if (words !== undefined && form !== undefined && !failed.has(words)) failed.set(words, form);
     const [result] = measured?.results ?? [];
-    return result === undefined || (outcome(result) === "ok" && result.output.length > 0);
+    if (result === undefined) return true;
+    if (outcome(result) !== "ok" || result.output.length === 0) return false;
+    withoutRow ??= measure({ ...taskOf(row), stdin: "" }, brief);
+    const [idle] = (await withoutRow)?.results ?? [];
+    return idle === undefined || Buffer.compare(idle.output, result.output) !== 0;
   };
   /** A filter that drops the first rows is silent too, and may print a header or an object that it takes for a row. */
   const mayBeFilter = async (row: TaskInput, form: RowForm): Promise<boolean> => {
@@ -75,8 +84,6 @@ export async function findRowForm(
     "running the first row locally to detect how the program reads it",
     isLarge(program),
     async () => {
-      // Briefly: the usual form must not cost a long task twice.
-      const brief = { ...limits, steps: LONG_STEPS, seconds: undefined };
       for (const row of await firstRows(inputs, TRIED_ROWS)) if (await works(row, "cells", brief)) return undefined;
       for (const [form, how] of FORMS) {
         const other = await inForm(form).catch(unlessUnfit);
