@@ -1,7 +1,7 @@
 import { duration } from "@conun/cli-kit";
 import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
 import { missingIn } from "@conun/sdk/scripts";
-import { DIFFERENCES, differenceKind } from "@conun/vm/internal";
+import { DIFFERENCES, differenceKind, differenceText } from "@conun/vm/internal";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
@@ -82,7 +82,8 @@ function requireNoDifference(failures: NonNullable<Measurement["failures"]>, lea
     if (kind === undefined) continue;
     const { cause, remedy } = DIFFERENCES[kind];
     const message = `${lead}: task ${task} would give another result than on your machine. ${cause}`;
-    throw cliError("PROGRAM_FAILED", `${message}\n${quotedEnd(log)}`, { hint: remedy, details: { task } });
+    const place = quotedEnd(Buffer.from(new TextDecoder().decode(log).replace(differenceText(kind), "").trim()));
+    throw cliError("PROGRAM_FAILED", `${message}\n${place}`.trimEnd(), { hint: remedy, details: { task } });
   }
 }
 
