@@ -54,7 +54,7 @@ describeScenarios("a pipeline with a long step", con("2"), (stage) => {
     const inputs = () => [mixerInput(TURNS / 3, 2)];
     const step = { checkpoints: { steps: 1n, sample: true }, timeouts: { verify: 1 }, auditRate: 0 };
     const key = `killed > ${(await requester.load(mixer)).id} 1`;
-    const { spec, hint } = await requester.prepare(mixer, inputs(), { ...step, key, budget: con("1") });
+    const { spec, hint } = await requester.prepare(mixer, inputs(), { ...step, key, seed: 0, budget: con("1") });
     const posted = await requester.submit({ spec, hint });
     const [{ job }] = await requester.runPipeline(inputs, [{ ...step, program: mixer }], {
       key: "killed",

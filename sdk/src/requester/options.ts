@@ -223,7 +223,7 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
    */
   readonly checkpoint?:
     | InputsCheckpoint
-    | ((program: string, seed: JobSeed) => Promise<InputsCheckpoint | undefined>)
+    | ((program: string, seed?: JobSeed) => Promise<InputsCheckpoint | undefined>)
     | undefined;
 }
 

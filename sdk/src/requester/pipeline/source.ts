@@ -38,6 +38,6 @@ export async function outputSource(
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);
   if (stored.count === 0) throw nothingLeft(jobs);
-  const checkpoint = (program: string, seed: JobSeed) => stored.join(program, seed, signal);
+  const checkpoint = (program: string, seed: JobSeed = 0) => stored.join(program, seed, signal);
   return { read: () => stored.inputs(), stored: { taskCount: stored.count, checkpoint } };
 }
