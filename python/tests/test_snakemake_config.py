@@ -7,6 +7,7 @@ from unittest import mock
 from snakemake_interface_common.exceptions import WorkflowError
 from workflows import Workflows, path_of
 
+from snakemake_executor_plugin_conun.paths import files_in
 from snakemake_executor_plugin_conun.session import RequestFailed, Session
 from snakemake_executor_plugin_conun.used_config import UNNAMED_FILE, keys_in_script, reduced
 
@@ -21,12 +22,12 @@ class UsedConfig(Workflows):
         )
 
     def uploaded(self, code):
-        """The content of the task's own files, by name."""
+        """The content of the task's files, by name."""
         files = {}
 
         def note(_, arguments, _request):
-            folder = json.loads(path_of("--jsonl", arguments).read_text())["files"]["task"]
-            files.update({file.name: file.read_bytes() for file in Path(folder).iterdir()})
+            for path in json.loads(path_of("--jsonl", arguments).read_text())["files"].values():
+                files.update({file.name: file.read_bytes() for file in files_in(Path(path))})
             raise RequestFailed("TASKS_FAILED", "")
 
         self.workflow(code)

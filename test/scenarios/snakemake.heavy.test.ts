@@ -35,6 +35,24 @@ describeSnakemake("Snakemake's executor", ["pc1", "pc2"], (newWorkspace) => {
     expect(postedBy(snakemake)).to.have.length(2);
   });
 
+  it("sends no secret of config by accident, and draws a new seed in each run", async () => {
+    const { start, read, folder } = newWorkspace();
+    writeFileSync(join(folder, "show.sh"), "declare -p snakemake_config; echo $CONUN_SEED > seed");
+    const snakefile = `
+      config["database_password"] = "not-a-real-password"
+      rule show:
+        output: "seed"
+        script: "show.sh"`;
+    const refused = await failed(start(snakefile, "--conun-exclude-files", "*.env"));
+    expect(refused.log).to.contain("one that it does not name looks like a secret");
+    expect(postedBy(refused)).to.deep.equal([]);
+    const draw = async () => {
+      await succeeded(start(snakefile, "--forceall", "--conun-allow-secret", "unnamed-config.env"));
+      return read("seed");
+    };
+    expect(await draw()).not.to.equal(await draw());
+  });
+
   it("retries with more memory", async () => {
     const { start, read } = newWorkspace();
     const snakefile = `

@@ -148,13 +148,15 @@ def write_task(
         (own / f"step-{number}").write_bytes(step.code)
         work += job_commands(jobs[number], step)
         work += removals_after(number, jobs, declared)
-    if unnamed := [line for step in steps for line in step.unnamed]:
-        (own / UNNAMED_FILE).write_text("".join(unnamed), errors="replace")
     if any(step.packages for step in steps):
         (own / "library.zip").write_bytes(library())
         shutil.copy(HERE / "in_task.py", own)
     (own / "run.sh").write_text(script_of(sent, work, declared, last_commands(jobs, declared, expected)))
     files = {str(number): source_of(path, number, job, folder) for number, path in enumerate(sent.paths)}
+    if unnamed := [line for step in steps for line in step.unnamed]:
+        # Not in the task's folder, where --conun-exclude-files could hide it from the search for secrets.
+        (folder / UNNAMED_FILE).write_text("".join(unnamed), errors="replace")
+        files[UNNAMED_FILE] = str(folder / UNNAMED_FILE)
     (folder / "task.jsonl").write_text(json.dumps({"args": [], "files": {"task": str(own), **files}}) + "\n")
 
     input_bytes = sum(file.stat().st_size for path in sent.paths for file in files_in(Path(path)))
