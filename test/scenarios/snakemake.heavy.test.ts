@@ -47,7 +47,7 @@ describeSnakemake("Snakemake's executor", ["pc1", "pc2"], (newWorkspace) => {
     expect(refused.log).to.contain("one that it does not name looks like a secret");
     expect(postedBy(refused)).to.deep.equal([]);
     const draw = async () => {
-      await succeeded(start(snakefile, "--forceall", "--conun-allow-secret", "unnamed-config.env"));
+      await succeeded(start(snakefile, "--forceall", "--conun-allow-secret", "unnamed-config"));
       return read("seed");
     };
     expect(await draw()).not.to.equal(await draw());

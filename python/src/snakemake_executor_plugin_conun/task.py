@@ -22,7 +22,7 @@ from .settings import ExecutorSettings
 from .software import SIDE, Needs, container_of, environment_of, programs_named_in, software_flags
 from .steps import Step, library, step_of
 from .undeclared import Expected, expected_of
-from .used_config import UNNAMED_FILE
+from .used_config import UNNAMED_FILE, write_unnamed
 from .variables import task_variables
 
 HERE = Path(__file__).parent
@@ -154,9 +154,7 @@ def write_task(
     (own / "run.sh").write_text(script_of(sent, work, declared, last_commands(jobs, declared, expected)))
     files = {str(number): source_of(path, number, job, folder) for number, path in enumerate(sent.paths)}
     if unnamed := [line for step in steps for line in step.unnamed]:
-        # Not in the task's folder, where --conun-exclude-files could hide it from the search for secrets.
-        (folder / UNNAMED_FILE).write_text("".join(unnamed), errors="replace")
-        files[UNNAMED_FILE] = str(folder / UNNAMED_FILE)
+        files[UNNAMED_FILE] = write_unnamed(unnamed, folder)
     (folder / "task.jsonl").write_text(json.dumps({"args": [], "files": {"task": str(own), **files}}) + "\n")
 
     input_bytes = sum(file.stat().st_size for path in sent.paths for file in files_in(Path(path)))

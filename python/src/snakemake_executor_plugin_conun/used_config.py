@@ -30,8 +30,8 @@ QUOTED_KEY = r"""\[\[?\s*["']([^"'\\${}]+)["']\s*\]\]?|\.get\(\s*["']([^"'\\]+)[
 KEY = {"r": rf"{QUOTED_KEY}|\$([\w.]+)", "bash": rf"{QUOTED_KEY}|\[(\w+)\]"}
 IN_TEMPLATE = re.compile(r"\{config\b((?:\[[^\]]+\])*)")
 
-# Among a task's files. The command refuses a file of this type that has a likely secret.
-UNNAMED_FILE = "unnamed-config.env"
+# Among a task's files.
+UNNAMED_FILE = "unnamed-config"
 UNNAMED_SECRET = (
     "Its code may read any entry of `config`, and one that it does not name looks like a secret. "
     'Read entries by their names, as in config["threads"], or pass them as `params:`. '
@@ -119,3 +119,15 @@ def unnamed_settings(value: Any, words: set[str], name: str = "") -> Iterator[st
             yield from unnamed_settings(item, words, name)
     elif isinstance(value, str) and name not in words:
         yield f"{name}={value}\n"
+
+
+def write_unnamed(lines: list[str], folder: Path) -> str:
+    """The command refuses an environment file with a likely secret. Behind a link, excluding `*.env` misses it."""
+    link = folder / UNNAMED_FILE
+    file = link.with_suffix(".env")
+    file.write_text("".join(lines), errors="replace")
+    try:
+        link.symlink_to(file.name)
+    except OSError:  # The file system has no links.
+        return str(file)
+    return str(link)
