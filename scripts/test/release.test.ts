@@ -34,7 +34,7 @@ describe("release", function () {
     const { version } = JSON.parse(read("package.json"));
     for (const name of PROJECTS) expect(JSON.parse(read(`${name}/package.json`)).version, name).to.equal(version);
     expect(/^version = "(.+)"/m.exec(read("python/pyproject.toml"))[1], "python/pyproject.toml").to.equal(version);
-    expect(/^## (.+)/m.exec(read("CHANGELOG.md"))[1], "CHANGELOG.md").to.equal(version);
+    expect(/^## (\d.+)/m.exec(read("CHANGELOG.md"))[1], "CHANGELOG.md").to.equal(version);
     for (const page of ["docs/start/install.md", "docs/start/lab.md", "docs/start/windows.md"]) {
       for (const [, named] of read(page).matchAll(/conun[-_](\d+\.\d+\.\d+)/g)) expect(named, page).to.equal(version);
     }
