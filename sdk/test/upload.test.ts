@@ -76,6 +76,23 @@ describe("local files", () => {
       }
     });
 
+    it("are recognized in a file of settings that writes out a password", () => {
+      for (const [name, content] of [
+        ["config.yaml", "db:\n  password: hunter2-secret\n"],
+        ["conf/site.toml", 'WANDB_API_KEY = "0a1b2c3d4e"'],
+        ["settings.json", '{"access_token": "0a1b2c3d4e"}'],
+      ])
+        expect(kindOf(name, content), name).to.equal("credentials file");
+      for (const [name, content] of [
+        ["config.yaml", undefined],
+        ["config.yaml", "password: null\napi_key: your-key-here\nauth_token: /run/token\npassword_file: pass.txt"],
+        ["config.yaml", ["password: $", "{oc.env:PASSWORD}"].join("")],
+        ["tokenizer_config.json", '{"bos_token": "[BEGIN]", "use_auth_token": false}'],
+        ["vocab.json", '{"password": 123456}'],
+      ])
+        expect(kindOf(name, content), content).to.equal(undefined);
+    });
+
     it("are recognized by content", () => {
       const { address, privateKey } = Wallet.createRandom();
       const contents = [

@@ -61,6 +61,12 @@ const BY_PATH: readonly PathRule[] = [
   [/(^|\/)\.(bash|zsh|python|psql|mysql)_history$/, "command history"],
 ];
 
+/** Most such files hold no secret, so they count only by their content. Other JSON files are usually data. */
+const SETTINGS_FILE = /(\.(ya?ml|toml|ini|cfg|conf)|(config|settings)[^/]*\.json)$/i;
+/** A password or key whose value is written out, and is no variable, path or placeholder. */
+const WRITTEN_PASSWORD =
+  /(passw(or)?d|(api|secret)_?key|client_secret|(api|access|auth)_?token)["']?[ \t]*[:=][ \t]*["']?(?!your|change|example|xxx|\/|\.)[^\s"'$<{%!*,~]{6}/i;
+
 /** Installed packages are published already, and many have keys for their tests. */
 const INSTALLED = /(^|\/)(node_modules|(site|dist)-packages|renv\/library)\//;
 
@@ -147,7 +153,8 @@ export class SecretScan {
       this.add({ path: path.slice(0, match.index + match[0].length), kind });
       return kind;
     }
-    const kind = secretIn(content ?? "");
+    const hasPassword = SETTINGS_FILE.test(slashed) && WRITTEN_PASSWORD.test(textOf(content ?? ""));
+    const kind = hasPassword ? "credentials file" : secretIn(content ?? "");
     if (kind !== undefined) this.add({ path, kind });
     return kind;
   }
