@@ -65,7 +65,7 @@ const BY_PATH: readonly PathRule[] = [
 const SETTINGS_FILE = /(\.(ya?ml|toml|ini|cfg|conf)|(config|settings)[^/]*\.json)$/i;
 /** A password or key whose value is written out, and is no variable, path or placeholder. */
 const WRITTEN_PASSWORD =
-  /(passw(or)?d|(api|secret)_?key|client_secret|(api|access|auth)_?token)["']?[ \t]*[:=][ \t]*["']?(?!your|change|example|xxx|\/|\.)[^\s"'$<{%!*,~]{6}/i;
+  /(passw(or)?d|(api|secret)_?key|client_secret|(api|access|auth)_?token)["']?[ \t]*[:=][ \t]*["']?(?!your|change|example|xxx|\/|\.)[^\s"'$<{}%!*,~]{6}/i;
 
 /** Installed packages are published already, and many have keys for their tests. */
 const INSTALLED = /(^|\/)(node_modules|(site|dist)-packages|renv\/library)\//;
