@@ -17,7 +17,7 @@ export const isRecomputable = ({ isProvable, isInPool }: Origin): boolean => isP
  */
 export const PAINTERS = {
   picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
-  script: "0x405ddbc7d1ed1ea8933b397aff52925b3309c883711257543b861c0eae4e2a35",
+  script: "0x5225ab0e62991cc5919e781e0a394ba2e5716bb2d034665f6e0600ef1acd0f31",
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
