@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
+import { WarningScanner } from "../src/logs/warnings.ts";
 import { CopyFile, entryOf, writeCopy } from "../src/node/containers/checkpoints/copy-file.ts";
 import { listFolder } from "../src/node/containers/checkpoints/listing.ts";
 import { SaveRhythm } from "../src/node/containers/checkpoints/save-rhythm.ts";
@@ -64,7 +65,7 @@ describe("a container's checkpoint", () => {
       {
         mounts,
         out: new WorkingFolder(folder, undefined, folder),
-        streams: { stdout, settleOutput: () => stdout.bytes },
+        streams: { stdout, settleOutput: () => stdout.bytes, pollLog() {}, failures: new WarningScanner("failures") },
         seconds: () => seconds,
         pids: () => [`${process.pid}`],
         frozen: (work) => work(),
