@@ -50,7 +50,7 @@ describe("container jobs in an honest pool", function () {
     expect(again.stderr).not.to.include("running it locally");
     expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
     expect((await conun("job", "describe", jobId)).stdout).to.match(/^retry +0x\w{8}, 1 task$/m);
-    expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
+    expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,"trust in pool 1; public"\nsmall,small,0,/);
 
     const logs = await conun("job", "logs", jobId);
     expect(logs.stdout, logs.stderr).to.match(

@@ -231,9 +231,14 @@ describe("private jobs", function () {
   it("take over no chunk of an interrupted public upload, and store an unchanged program once", async () => {
     const stored = new Map();
     const checkpoint = { chunkTasks: 1, stored, onChunk: (place, chunk) => stored.set(place, chunk) };
-    await requester.prepare(echo, ["a", "b"], { checkpoint });
+    await requester.prepare(echo, ["a", "b"], { checkpoint, seed: 0 });
     const chunks = [...stored.values()];
-    const { spec, hint } = await requester.prepare(first.loaded, ["a", "b"], { checkpoint, pool, private: true });
+    const { spec, hint } = await requester.prepare(first.loaded, ["a", "b"], {
+      checkpoint,
+      seed: 0,
+      pool,
+      private: true,
+    });
     const storage = httpStorage({ url: market.storage.url });
     const manifest = await fetchJobManifest(hint, spec.manifestDigest, storage);
     const index = text(await storage.get(manifest.inputs.cid));
