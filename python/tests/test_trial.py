@@ -177,6 +177,8 @@ class Certainty(Project):
             [
                 (lambda _: datetime.date.today().year, 2000),
                 (lambda _: (time.perf_counter(), 3), (0.001, 4)),
+                (lambda _: int((time.time() - 1_700_000_000) // 86400), -8390),
+                (lambda _: {"finished": time.time()}, {"finished": 960_000_000.5}),
                 (lambda _: (numpy.float64(0.5), 4999950000), (0.6, 704982704)),
                 (lambda x: numpy.sqrt(x) * float(os.getenv("SCALE", "1")), 1.0),
                 (lambda x: x / 2, 0.25),

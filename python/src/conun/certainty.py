@@ -5,6 +5,7 @@ import json
 import math
 import re
 import sys
+import time
 from typing import Any
 
 from .parcel import Parcel
@@ -19,6 +20,10 @@ NUMBER = re.compile(r"0x[0-9a-f]+|-?\d+(?:\.\d+)?(?:e[-+]?\d+)?")
 INEXACT_MODULES = {"cmath", "math", "random", "statistics", "bz2", "gzip", "lzma", "pickle", "zipfile", "zlib"}
 MEASURING_MODULES = {"resource", "time", "timeit", "tracemalloc"}
 MAKING_INTEGERS = {"int", "round", "microseconds", "monotonic_ns", "perf_counter_ns", "process_time_ns", "time_ns"}
+# The sandbox's clock starts between these Unix times, in the year 2000.
+SANDBOX_YEAR = 946_684_800, 978_307_200
+# In seconds, from a nanosecond to a year.
+TIME_UNITS = 1e-9, 1e-6, 1e-3, 1, 60, 3600, 86_400, 7 * 86_400, 30.44 * 86_400, 365.25 * 86_400
 # These describe the machine, the process or the interpreter, and so differ within any cluster.
 DESCRIBING_PLACE = {
     *("getpid", "getppid", "get_ident", "get_native_id", "current_process", "current_thread", "hash", "getsizeof"),
@@ -77,11 +82,21 @@ def has_overflow(found: list[Pair]) -> bool:
     return any((one - other) % 2**32 == 0 or other in INT32_LIMITS for one, other in integers)
 
 
+def has_date(found: list[Pair]) -> bool:
+    """Whether two numbers are as far apart as today and the sandbox's date. A duration is about 0 in the sandbox."""
+    most, least = (time.time() - start for start in SANDBOX_YEAR)
+    numbers = [(one, other) for one, other in found if {type(one), type(other)} <= {int, float} and abs(other) >= 1]
+    return any(least // unit <= abs(one - other) <= most / unit + 1 for one, other in numbers for unit in TIME_UNITS)
+
+
 def is_certain(report: Report, found: list[Pair], parcel: Parcel) -> bool:
     """found: the parts in which two values differ."""
     if has_overflow(found):
         return True
     names, modules = parcel.names, parcel.used_modules()
+    # Sleeping is the one thing that takes time in the sandbox.
+    if "time" in modules and "sleep" not in names and has_date(found):
+        return True
     describes_interpreter = "sys" in modules and names & {"executable", "platform", "version"}
     # Outside the sandbox, the function does not find the files below /data.
     if parcel.files or names & DESCRIBING_PLACE or "platform" in modules or describes_interpreter:

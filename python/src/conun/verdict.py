@@ -85,7 +85,7 @@ def causes(report: Report, found: list[tuple[Any, Any]], there: str, parcel: Par
     if report.files:
         yield f"tasks do not have this machine's files ({', '.join(report.files[:NAMED])})"
     if report.reads_clock:
-        yield "the clock of tasks starts in the year 2000, and does not measure time"
+        yield "the clock of tasks starts in the year 2000, and does not measure time, unless you give native=True"
     if report.index > 0:
         yield "the function keeps state between calls, while each task starts afresh"
     if parcel.unverified:
