@@ -1,5 +1,5 @@
 import { con, failure } from "@conun/sdk";
-import { threadHoursText } from "@conun/sdk/internal";
+import { AWAITS_ADMISSION, threadHoursText } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { compute } from "../src/commands/job/options.ts";
 import { describeFailures } from "../src/commands/job/plan/warnings.ts";
@@ -43,6 +43,11 @@ describe("a lab's words", () => {
     expect(inLab(left(outage, { id: "0x12" }, true))).to.match(
       /^The lab's server does not answer: https:.* Check that the server runs.*job get 0x12 --out FOLDER`\.$/,
     );
+  });
+
+  it("send the user of a restored lab to its administrator", () => {
+    const waiting = failure("CHAIN_UNAVAILABLE", `No RPC address answered eth_call: ${AWAITS_ADMISSION}.`);
+    expect(inLab(waiting)).to.match(/network admit.* Ask the lab's administrator to run that command\.$/);
   });
 
   it("do not say that a job which the network lacks is still running", () => {

@@ -1,6 +1,6 @@
 /** The lab's variants of errors that speak of money or the chain. Codes and details stay as they are. */
 import { ConunError, con } from "@conun/sdk";
-import { threadHoursText } from "@conun/sdk/internal";
+import { AWAITS_ADMISSION, threadHoursText } from "@conun/sdk/internal";
 import { COMMAND } from "../name.ts";
 
 type Phrase = readonly [pattern: RegExp, replacement: (match: string, group: string) => string];
@@ -38,12 +38,18 @@ const PHRASES: Readonly<Record<string, readonly Phrase[]>> = {
 /** Hints of any code may end with how to come back to a job. */
 const RESUMING = phrase(/, which also settles it and refunds the unspent budget(?=\.$)/, "");
 
+/** The server runs, so there is nothing to check. */
+const AFTER_RESTORE = phrase(new RegExp(`^${CHECK_SERVER}`), "Ask the lab's administrator to run that command.");
+
 const reworded = (text: string, phrases: readonly Phrase[]): string =>
   phrases.reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text);
 
 export function rewordForLab(error: unknown): void {
   if (!(error instanceof ConunError)) return;
-  const phrases = PHRASES[error.code] ?? [];
+  const phrases = [
+    ...(PHRASES[error.code] ?? []),
+    ...(error.message.includes(AWAITS_ADMISSION) ? [AFTER_RESTORE] : []),
+  ];
   Object.assign(error, {
     message: reworded(error.message, phrases),
     hint: reworded(error.hint, [...phrases, RESUMING]),

@@ -129,7 +129,7 @@ export function refuseSecrets(secrets: readonly LikelySecret[], where?: string):
       ? "Leave a file out with --exclude-files NAME, or remove the secret from it. To send it on purpose, add --allow-secret NAME."
       : `Remove it. To send it on purpose, add --allow-secret ${INPUTS}.`;
   const spellings =
-    "Python and pipeline files call such an option allow_secret, the SDK allowSecret, and Snakemake --conun-allow-secret.";
+    "Python and pipeline files spell these options like allow_secret, the SDK like allowSecret, and Snakemake like --conun-allow-secret.";
   throw failure("SECRET_FOUND", message, { hint: `${remedy} ${spellings}`, details: { secrets } });
 }
 
