@@ -46,7 +46,8 @@ describeWithEngines("a training in a trusted lab", function () {
     const image = await testImage(lab.computer("image").folder);
     const script = "cat /checkpoint/step && exit; echo before; echo saved > /checkpoint/step; sleep 600";
     const map = async (name) => {
-      const line = `conun job map --image ${image} --lines seeds --seconds 3 --name ${name} --yes --early --output json`;
+      // With one seed, the copies of both jobs have the same name.
+      const line = `conun job map --image ${image} --lines seeds --seed 1 --seconds 3 --name ${name} --yes --early --output json`;
       const program = laptop.start([...line.split(" "), "--", "sh", "-c", script]);
       expect(await program.ended, program.log).not.to.equal(0);
       return JSON.parse(program.out).jobId;
