@@ -188,7 +188,7 @@ describe("a repeated container job", function () {
         const program = await loadProgram(await buildContainerProgram(script && at(script), options));
         const given = { folder: at("in"), out: at("out"), wait: true, ...job };
         const opened = await openInputs(given, { program: program.name, out: given.out, signal });
-        const plan = await planRerun(context, undefined, program, opened, given, job?.seed ?? 0n);
+        const plan = await planRerun(context, {}, program, opened, given, job?.seed ?? 0n);
         await finish(given.out, plan);
         return postedOf(plan.tasks);
       }

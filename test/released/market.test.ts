@@ -142,9 +142,9 @@ for (const fixture of fixturesWith<BusyMarketFacts>("market")) {
     });
 
     it("the coordinator responds over HTTP as the release did", async () => {
-      expect(changed("coordinator", fleet.responses, await coordinatorResponses(fleet.url, fleet.node))).to.deep.equal(
-        [],
-      );
+      const changes = changed("coordinator", fleet.responses, await coordinatorResponses(fleet.url, fleet.node));
+      // The outlook has figures only while nodes are connected.
+      expect(changes.filter((change) => !change.includes("$.outlook."))).to.deep.equal([]);
     });
   });
 }

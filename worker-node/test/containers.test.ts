@@ -17,6 +17,7 @@ import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes"
 import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
 import { expect } from "chai";
 import { pino } from "pino";
+import { partsOf } from "../../sdk/src/files/attachments.ts";
 import { publishImage } from "../../sdk/src/node/images/publish.ts";
 import { readImage } from "../../sdk/src/node/images/read.ts";
 import { parseCid } from "../../sdk/src/storage/cid.ts";
@@ -106,7 +107,7 @@ describe("a worker in a pool, with containers", function () {
     const { hint, resultRoot } = await seen(jobId, "ResultRevealed");
     const expected = { resultRoot, firstTask: 0, count, outputLimit: 4096 };
     const fetched = await fetchOutputs(hint, expected, httpStorage({ url: stage.storage.url }));
-    return fetched.results.map(({ kind, output }) => ({ kind, text: Buffer.from(output).toString() }));
+    return fetched.results.map(partsOf).map(({ kind, output }) => ({ kind, text: Buffer.from(output).toString() }));
   }
   const refused = (jobId: JobId, reason: string) =>
     until(reason, () => {

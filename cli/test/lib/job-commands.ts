@@ -55,7 +55,8 @@ function misfits(value: unknown, path: readonly string[] = []): string[] {
     return Object.entries(value).flatMap(([key, item]) => misfits(item, Array.isArray(value) ? path : [...path, key]));
   }
   const [field = "", parent = ""] = path.toReversed();
-  const amount = AMOUNTS.has(field) || TABLES.has(parent);
+  // A seed may exceed what a JSON number holds, like an amount.
+  const amount = AMOUNTS.has(field) || TABLES.has(parent) || field === "seed";
   const fits = typeof value === "number" ? !amount && Number.isFinite(value) : amount === isDecimal(value);
   return fits || value === null ? [] : [`${path.join(".")}: ${JSON.stringify(value)}`];
 }
