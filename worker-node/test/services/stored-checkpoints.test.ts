@@ -1,6 +1,6 @@
 import { rejects } from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { addPoolMember, con, createPool, setWorkerProfile } from "@conun/sdk";
@@ -74,8 +74,10 @@ describe("checkpoints in a job's mailbox", function () {
     const parts = { name: () => name, folder: roots["/checkpoint"], key: "key", diskBytes: 2 ** 30, secret, store };
     const checkpoint = new TaskCheckpoint(parts);
     const state = join(roots["/checkpoint"], "state");
-    const restored = async () =>
-      (await checkpoint.restore(roots, stdout)) === undefined ? undefined : readFileSync(state, "latin1");
+    const restored = async () => {
+      await checkpoint.restore(roots, stdout);
+      return existsSync(state) ? readFileSync(state, "latin1") : undefined;
+    };
     return {
       checkpoint,
       restored,
