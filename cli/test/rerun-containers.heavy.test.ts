@@ -57,7 +57,7 @@ describe("a container map that is repeated into its results folder", function ()
   });
 
   it("repeats a pipeline that has read a mount only on request", async () => {
-    const step = `[[step]]\nimage = '${image}'\nmount = ["share"]\ncommand = ["cat", "/mnt/share/data"]\n`;
+    const step = `[[step]]\nimage = '${image}'\nmount = "share"\ncommand = ["cat", "/mnt/share/data"]\n`;
     await writeFile(path("pipeline.toml"), `lines = "line"\nout = "piped"\n${step}`);
     await writeFile(path("line"), "1\n");
     await writeFile(path("share/data"), "first");

@@ -177,7 +177,8 @@ describe("a worker in a pool, with containers", function () {
     await seen((await stage.post({ ...inPool(), inputs: primesUpTo(50) })).jobId, "ResultRevealed");
     for (const other of [image, quick])
       expect((await results(await post(["echo now"], other)))[0].text).to.equal("now\n");
-    expect(await progress()).to.match(stalled);
+    // On a loaded machine, a download may have timed out and begun again.
+    await until("both still download", async () => stalled.test(await progress()));
     download.resolve();
     for (const jobId of waiting) expect((await results(jobId))[0].text).to.equal("late\n");
   });
