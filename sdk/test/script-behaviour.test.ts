@@ -44,7 +44,8 @@ const RECURSIONS = {
     "def down(n):\n got = []\n sorted([n], key=lambda n: got.append(n and down(n - 1) + 1))\n return got[0]",
 };
 
-const DATES = "import copy, dataclasses, logging, time; from datetime import date, datetime, timedelta, timezone\n";
+const DATES =
+  "import copy, dataclasses, logging, sys, time; from datetime import date, datetime, timedelta, timezone\n";
 const SEARCH = `def search(rounds):
     end, done = time.monotonic() + 5, 0
     while done < rounds and time.monotonic() < end:
@@ -69,6 +70,18 @@ function describePythonClock(evaluate: ReturnType<typeof evaluator>) {
       "time.localtime().tm_year",
       "time.strftime('%F', time.gmtime(int(time.time())))",
       "time.ctime()",
+      "print(time.strftime('%H:%M:%S'))",
+      "print(datetime.now().time())",
+      "born = 631152000; print((time.time() - born) // 86400)",
+      "time.time() - 3600 > datetime(2020, 1, 1).timestamp()",
+      "logging.basicConfig(stream=sys.stdout); logging.error('%s', datetime.now())",
+      "print(datetime.now(), file=open('a', 'w'))",
+      "rows = []; print(rows.append(f'{datetime.now()}'), file=sys.stderr)",
+      "print(year := datetime.now().year, file=sys.stderr)",
+      "def f():\n  day = time.strftime('%F')\n  print(day, file=sys.stderr)\n  return day\nf()",
+      ...["date('now')", "strftime('%Y', 'now')", "julianday()", "current_date"].map(
+        (value) => `import sqlite3; sqlite3.connect(':memory:').execute("select ${value}")`,
+      ),
     ]));
 
   it("lets scripts time their work, log, and stamp their files", () =>
@@ -77,11 +90,34 @@ function describePythonClock(evaluate: ReturnType<typeof evaluator>) {
         "0 2 True",
       "start = time.time(); print(1 / (time.time() - start) > 0)": "True",
       "logging.basicConfig(format='%(asctime)s'); logging.error('x'); print(date(2000, 1, 1).strftime('%Y'))": "2000",
-      "print(len(time.strftime('%H:%M', time.localtime()) + f'{datetime.now():%X}'), time.strftime('%Y', time.gmtime(0)))":
+      "print(len(time.strftime('%M:%S', time.localtime()) + f'{datetime.now():%f %%}'), time.strftime('%Y', time.gmtime(0)))":
         "13 1970",
       "time.time(); print(datetime.fromtimestamp(946684800, timezone.utc).date())": "2000-01-01",
       "import gzip, tempfile, zipfile\nwith zipfile.ZipFile(tempfile.TemporaryFile(), 'w') as z: z.writestr('a', gzip.compress(b'a'))":
         "",
+    }));
+
+  it("lets scripts write the date to standard error", () =>
+    expectOutputs(run, {
+      [`log = logging.getLogger("a"); logging.basicConfig(level="INFO")
+logging.info("%s", datetime.now()); log.info(f"at {datetime.now():%F %T}, {date.today()}")
+print(datetime.now(), time.ctime(), str(datetime.now())[:19], file=sys.stderr); now = datetime.now(); print(now.year, file=sys.stderr)
+sys.stderr.write("%s %s" % (datetime.now().isoformat(), 1) + "{}".format(time.strftime("%T")))
+def say(text):
+    stamp = datetime.now().strftime("%H:%M:%S")
+    print(f"[{stamp}] {text}", file=sys.stderr, flush=True)
+say("done"); print(1)`]: "1",
+    }));
+
+  it("lets scripts compute with their own timestamps, and with dates in SQL", () =>
+    expectOutputs(run, {
+      [`import json, pickle, random; start = time.time(); random.seed(start); total = -time.time(); time.sleep(2); total += time.time()
+kept = json.loads(json.dumps(start)), int(start), pickle.loads(pickle.dumps(start))
+print(round(total), [2 <= time.time() - one < 4 for one in kept], time.time() < start + 1e9, time.time() - 0 > 5)`]:
+        "2 [True, True, True] True True",
+      [`import sqlite3; db = sqlite3.connect(":memory:"); db.execute("create table t (a, b default current_timestamp)")
+db.execute("insert into t (a) values (date('2020-01-31', '+1 day'))"); print(*db.execute("select a from t").fetchone())`]:
+        "2020-02-01",
     }));
 
   it("cuts no work short for a time limit", () =>
@@ -334,6 +370,7 @@ process.nextTick(console.log, 1);`,
       "a search with a time limit": `const end = Date.now() + 60_000; let done = 0;
 while (done < 100_000 && Date.now() < end) done++; console.log(done);`,
       "dates beside a stopwatch": `const start = new Date(); class Day extends Date {}
+console.log(new Date() < new Date(+start + 6e4), [+start, +new Date(1e11)][1], new Date(2e11) - new Date(1e11), start > new Date(0));
 console.log(new Date() - start < 1e5, start.toLocaleTimeString().length > 9, new Day(0) instanceof Day, new Date(2000, 0, 1), start instanceof Date, start.constructor === Date);`,
       "sorted words": `console.log("b Cherry a Éclair eclair A a_b a-b a1 é è e Z 10 9".split(" ").sort((a, b) => a.localeCompare(b, "en")).join());`,
       "numbers in buffers": `const b = Buffer.alloc(9); b.writeDoubleBE(-1.5, 1); console.log(b.readUInt32BE(1), b.readInt8(1), b.readInt16LE(1));`,
@@ -368,6 +405,8 @@ console.log(Buffer.from(new Uint16Array([1]).buffer), b.toString("base64url", 1,
         "String(new Date())",
         "console.log(new Date())",
         "Date()",
+        'const born = new Date("1990-05-01"); (new Date() - born) / 864e5',
+        'new Date("2020-01-01") < new Date()',
       ]));
 
     it("fails when the script waits for a time limit", () =>

@@ -9,7 +9,7 @@ import { PreparationFailed, snapshotProgram, splitOutput } from "@conun/vm/pack"
 import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { EMBEDDED, embedded } from "../../scripts/embed.ts";
-import { program } from "../../vm/test/lib/programs.ts";
+import { program, wat } from "../../vm/test/lib/programs.ts";
 import { engineOf } from "../src/node/scripts/engines.ts";
 import { nodePreparer } from "../src/node/scripts/preparer.ts";
 import { programOf } from "../src/scripts/program.ts";
@@ -58,6 +58,20 @@ describe("programs that begin from a snapshot", function () {
       PreparationFailed,
     );
     expect((await snapshotProgram(library, { start: "none" }).catch((error) => error)).message).to.contain('"prepare"');
+  });
+
+  it("sleep until the time that they name", async () => {
+    const library = wat(`(module
+      (import "wasi_snapshot_preview1" "clock_time_get" (func $read (param i32 i64 i32) (result i32)))
+      (import "wasi_snapshot_preview1" "poll_oneoff" (func $poll (param i32 i32 i32 i32) (result i32)))
+      (memory (export "memory") 1) (func (export "prepare"))
+      (func $now (result i64) (drop (call $read (i32.const 1) (i64.const 1) (i32.const 200))) (i64.load (i32.const 200)))
+      (func (export "run") (result i32) (local $start i64)
+        (i32.store (i32.const 16) (i32.const 1)) (i32.store (i32.const 40) (i32.const 1))
+        (i64.store (i32.const 24) (i64.add (local.tee $start (call $now)) (i64.const 7)))
+        (drop (call $poll (i32.const 0) (i32.const 64) (i32.const 1) (i32.const 128)))
+        (i32.wrap_i64 (i64.sub (call $now) (local.get $start)))))`);
+    expect((await run((await snapshotProgram(library)).program)).code).to.equal(7);
   });
 
   it("in Python give what they give without one, for a twentieth of the steps", async () => {

@@ -12,6 +12,7 @@
 #define MACHINE(name) __attribute__((import_module("wasi_snapshot_preview1"), import_name(name)))
 #define SECOND 1000000000ULL
 #define MILLISECOND 1000000
+#define DAY 86400
 
 MACHINE("clock_time_get") int32_t conun_read_clock(int32_t clock, int64_t precision, uint64_t *time);
 MACHINE("random_get") int32_t conun_draw(uint8_t *bytes, size_t length);
@@ -95,3 +96,14 @@ WEAK struct tm *gmtime_r(const time_t *time, struct tm *fields) { return __gmtim
 WEAK struct tm *localtime_r(const time_t *time, struct tm *fields) { return __localtime_r(unless_today(time), fields); }
 WEAK struct tm *gmtime(const time_t *time) { return __gmtime_r(unless_today(time), &shared_fields); }
 WEAK struct tm *localtime(const time_t *time) { return __localtime_r(unless_today(time), &shared_fields); }
+
+// Any time from 1973 on is a date, unless a timeout could lead from the task's readings to it.
+static int is_distance_to_today(time_t reading, time_t other) {
+  int is_own = first_reading - DAY <= other && other <= last_reading + 366 * DAY;
+  return first_reading <= reading && reading <= last_reading && other >= 100000000 && !is_own;
+}
+
+WEAK double difftime(time_t end, time_t start) {
+  if (is_distance_to_today(end, start) || is_distance_to_today(start, end)) fail(DATE_FAILURE);
+  return end - start;
+}

@@ -53,11 +53,9 @@ export function proc_exit(code: u32): void {
   wasi.proc_exit(code);
 }
 
-const UPTIME: u64 = 1_000_000_000;
-
 export function clock_time_get(clock: u32, precision: u64, at: u32): u32 {
   const error = wasi.clock_time_get(clock, precision, at);
-  if (error == OK && clock != 0 && image.asAtHome()) store<u64>(at, load<u64>(at) + UPTIME);
+  if (error == OK && clock != 0 && image.asAtHome()) store<u64>(at, load<u64>(at) + image.UPTIME);
   return error;
 }
 

@@ -10,6 +10,9 @@ export declare function read(to: u32, from: u32, length: u32): void;
 @external("pack", "asAtHome")
 export declare function asAtHome(): bool;
 
+/** Nanoseconds that such a program finds added to every clock but the wall clock. */
+export const UPTIME: u64 = 1_000_000_000;
+
 /** Where the header has what. */
 export const ARGUMENT_COUNT: u32 = 0;
 export const ARGUMENTS_AT: u32 = 4;

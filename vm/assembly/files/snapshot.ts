@@ -8,6 +8,7 @@ import { finish, put } from "./archive";
 import * as descriptors from "./descriptors";
 import { OK } from "./errno";
 import { args_get, args_sizes_get, CREATE, fd_close, fd_write, path_open, RIGHT_WRITE } from "./files";
+import { UPTIME } from "./image";
 import { address, allocate, memory_size, release } from "./memory";
 
 export * from "./files";
@@ -49,6 +50,22 @@ export function proc_exit(code: u32): void {
   if (entry == 0 && interprets() && code > 0xff) print(code);
   finish();
   wasi.proc_exit(code);
+}
+
+/** A sleep until a time refers to the clock that the program reads, which is ahead of the machine's. */
+export function poll_oneoff(subscriptions: u32, events: u32, count: u32, ready: u32): u32 {
+  moveDeadlines(subscriptions, count, 0 - UPTIME);
+  const error = wasi.poll_oneoff(subscriptions, events, count, ready);
+  moveDeadlines(subscriptions, count, UPTIME);
+  return error;
+}
+
+/** A subscription has 48 bytes: its tag at 8, its clock at 16, its timeout at 24 and its flags at 40. */
+function moveDeadlines(subscriptions: u32, count: u32, by: u64): void {
+  for (let at = subscriptions; at < subscriptions + 48 * count; at += 48) {
+    const isAbsolute = load<u8>(at, 8) == 0 && (load<u16>(at, 40) & 1) != 0;
+    if (isAbsolute && load<u32>(at, 16) != 0) store<u64>(at, load<u64>(at, 24) + by, 24);
+  }
 }
 
 /** Prints memory and variables, then the number of pages, that of variables and a mark; and ends. */

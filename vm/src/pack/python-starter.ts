@@ -7,12 +7,15 @@ import { FLOAT_SEED } from "./python/float-seed.ts";
 import { FOLDERS } from "./python/folders.ts";
 import { INSTEAD } from "./python/instead.ts";
 import { INTEGERS } from "./python/integers.ts";
+import { LOG_LINES } from "./python/log-lines.ts";
 import { MAXSIZE } from "./python/maxsize.ts";
 import { NUMPY_FLAGS } from "./python/numpy-flags.ts";
 import { PICTURES } from "./python/pictures.ts";
 import { POOLS } from "./python/pools.ts";
 import { PROCESS_ID } from "./python/process-id.ts";
+import { SQLITE_TODAY } from "./python/sqlite-today.ts";
 import { TIME_LIMITS } from "./python/time-limits.ts";
+import { TIMESTAMPS } from "./python/timestamps.ts";
 import { PANDAS_TODAY, TODAY } from "./python/today.ts";
 
 /**
@@ -125,7 +128,8 @@ gc.freeze()
 os._exit(id(task))
 `;
 
-const COMMON = [FINALIZE, INSTEAD, FAIL, MAXSIZE, CLOCK, TIME_LIMITS, TODAY, FLOAT_SEED, PROCESS_ID];
+const CLOCKS = [CLOCK, TIME_LIMITS, LOG_LINES, TIMESTAMPS, TODAY, SQLITE_TODAY];
+const COMMON = [FINALIZE, INSTEAD, FAIL, MAXSIZE, ...CLOCKS, FLOAT_SEED, PROCESS_ID];
 export const PYTHON_STARTER = starter(...COMMON);
 export const SCIENCE_STARTER = starter(
   ...COMMON,

@@ -9,7 +9,7 @@ ticks = clock_start = slept = first_reading = last_reading = 0
 
 @instead(time, "sleep")
 def sleep(old, seconds):
-    """Only counts. Python's own waits until a time, which the packed program's uptime would put a second too late."""
+    """Only counts. Without a snapshot, Python's own would sleep a second too long, because of the packed program's uptime."""
     global slept
     if not seconds >= 0:
         old(seconds)
@@ -31,7 +31,12 @@ def added_nanoseconds(caller, count=1, is_shifted=True):
     return slept + ticks * TICK + clock_start * is_shifted
 
 def replace_clock(name, is_shifted=True):
-    instead(time, name)(lambda old: old() + added_nanoseconds(sys._getframe(2), 1, is_shifted) / 1e9)
+    @instead(time, name)
+    def read(old):
+        caller = sys._getframe(2)
+        seconds = old() + added_nanoseconds(caller, 1, is_shifted) / 1e9
+        return Reading(seconds) if name == "time" and not is_foreign(caller) else seconds
+
     instead(time, name + "_ns")(lambda old: old() + added_nanoseconds(sys._getframe(2), 1, is_shifted))
 
 replace_clock("time")

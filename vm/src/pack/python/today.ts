@@ -1,6 +1,6 @@
 /**
  * Fails a task whose script uses today's date. `datetime.now()` also serves as a stopwatch, so it gives a `Now`, which fails
- * only when its date is used. Libraries and packages may stamp their logs and files.
+ * only when its date or hour is used outside a log line. Libraries and packages may stamp their logs and files.
  */
 export const TODAY = `
 import _datetime, time
@@ -26,22 +26,36 @@ def is_for_script(frame):
 def fail_for_date(*args, **options):
     fail("date")
 
+def require_logged():
+    frame = sys._getframe()
+    while frame and is_foreign(frame):
+        frame = frame.f_back
+    if not (frame and is_only_logged(frame)):
+        fail("date")
+
+def for_logs(name):
+    """A method or field of Now that shows the date."""
+    def get(self):
+        require_logged()
+        return getattr(DateTime.combine(DateTime.date(self), DateTime.timetz(self)), name)
+    return (lambda self, *args, **options: get(self)(*args, **options)) if callable(getattr(DateTime, name)) else property(get)
+
 def shows_date(form):
-    return any(part.lstrip("-_0^#EO")[:1] in tuple("aAbBcCdDeFgGhjmuUVwWxyY") for part in form.replace("%%", "").split("%")[1:])
+    return any(part.lstrip("-_0^#EO")[:1] in tuple("aAbBcCdDeFgGhHIjklmprRsTuUVwWxXyY") for part in form.replace("%%", "").split("%")[1:])
 
 def among_readings(name, *others):
     old = getattr(DateTime, name)
     return lambda self, other: old(self, other) if isinstance(other, (Now, *others)) else fail("date")
 
 class Now(DateTime):
-    year = month = day = hour = property(fail_for_date)
-    date = weekday = isoweekday = isocalendar = toordinal = timetuple = utctimetuple = fail_for_date
-    ctime = isoformat = __str__ = __repr__ = __reduce__ = __reduce_ex__ = fail_for_date
+    year, month, day, hour, date, time = map(for_logs, ("year", "month", "day", "hour", "date", "time"))
+    ctime, isoformat, __str__, __repr__ = map(for_logs, ("ctime", "isoformat", "__str__", "__repr__"))
+    weekday = isoweekday = isocalendar = toordinal = timetuple = utctimetuple = __reduce__ = __reduce_ex__ = fail_for_date
     __lt__, __le__, __gt__, __ge__, __rsub__ = map(among_readings, ("__lt__", "__le__", "__gt__", "__ge__", "__rsub__"))
     __sub__ = among_readings("__sub__", _datetime.timedelta)
 
     def strftime(self, format):
-        return fail("date") if shows_date(format) else self.timetz().strftime(format)
+        return for_logs("strftime")(self, format) if shows_date(format) else self.timetz().strftime(format)
 
     def __deepcopy__(self, memo=None):
         return self
@@ -62,7 +76,8 @@ def watch_present(kind, name):
         if not is_for_script(caller):
             return moment
         if cls is not DateTime:
-            fail("date")
+            require_logged()
+            return moment
         microseconds = (machine_time() + added_nanoseconds(caller, 1000 // TICK)) // 1000
         return as_now(cls, from_timestamp(microseconds / 1e6, moment.tzinfo))
 
@@ -73,7 +88,7 @@ for kind, name in (Date, "today"), (DateTime, "now"), (DateTime, "utcnow"):
 
 def is_reading(seconds):
     """Whether a timestamp lies between the script's first and last read of a clock."""
-    return first_reading and type(seconds) in (int, float) and first_reading // 10**9 <= seconds <= last_reading / 1e9 + 0.001
+    return first_reading and type(seconds) in (int, float, Reading) and first_reading // 10**9 <= float(seconds) <= last_reading / 1e9 + 0.001
 
 def watch_conversion(kind, name):
     old = vars(kind)[name]
@@ -89,7 +104,7 @@ for kind, name in (Date, "fromtimestamp"), (DateTime, "fromtimestamp"), (DateTim
     watch_conversion(kind, name)
 
 class NowFields(tuple):
-    """What time.localtime() gives. time.strftime accepts it for the time of day."""
+    """What time.localtime() gives. time.strftime accepts it."""
     tm_year = tm_mon = tm_mday = tm_hour = tm_wday = tm_yday = property(fail_for_date)
     __getitem__ = __iter__ = __repr__ = __reduce_ex__ = fail_for_date
     tm_min = property(lambda self: tuple.__getitem__(self, 4))
@@ -102,13 +117,21 @@ def means_now(moment):
 
 for name in "localtime", "gmtime":
     instead(time, name)(lambda old, moment=None: NowFields(old(moment)) if means_now(moment) else old(moment))
+
+def moment_text(old, *args):
+    if means_now(args[0] if args else None):
+        require_logged()
+    return old(*args)
+
 for name in "ctime", "asctime":
-    instead(time, name)(lambda old, *args: fail("date") if means_now(args[0] if args else None) else old(*args))
+    instead(time, name)(moment_text)
 
 @instead(time, "strftime")
 def strftime(old, form, *args):
     text = old(form, *args)
-    return fail("date") if means_now(args[0] if args else None) and shows_date(form) else text
+    if means_now(args[0] if args else None) and shows_date(form):
+        require_logged()
+    return text
 `;
 
 /** Compiled code of pandas reads a date without asking its object, and knows the words "now" and "today". */
