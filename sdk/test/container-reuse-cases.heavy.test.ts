@@ -192,6 +192,7 @@ for one in free: print(one.random())`;
     "a process that prints": 'import atexit; value = 0; atexit.register(os.popen("cat; date +%N", "w").close)',
     arguments: "import argparse; value = argparse.ArgumentParser().parse_known_args()",
     "the seed": 'value = os.getenv("CONUN_SEED")',
+    "its process id": "value = os.getpid()",
     "random numbers": "value = random.random()",
     "a thread": "import _thread; _thread.start_new_thread(time.sleep, (600,)); value = time.time()",
     "a GPU": 'gpu = open("/dev/gpu0"); value = time.time()',

@@ -249,6 +249,27 @@ describe("the container runtime", function () {
       expect(runs[0].stdout.split("\n")).to.have.members(runs[1].stdout.split("\n"));
     });
 
+    it("has process ids that differ between seeds and repeat with a seed", async () => {
+      for (const [name, program] of Object.entries({ shell, withPodman })) {
+        const idWith = async (digit) =>
+          (await run("sh -c 'echo $$'; :", { seed: `0x${digit.repeat(64)}` }, program)).stdout;
+        const ids = [await idWith("1"), await idWith("2"), await idWith("1")];
+        expect(Math.abs(ids[0] - ids[1]), name).to.be.above(100);
+        expect(ids[2], name).to.equal(ids[0]);
+      }
+    });
+
+    it("gives its variables to no program of the host", async () => {
+      const traces = join(bench.folder, "traces");
+      mkdirSync(traces);
+      const environment = { LD_DEBUG: "libs", LD_DEBUG_OUTPUT: join(traces, "trace") };
+      for (const one of [runtime, await bench.open("main", { cdiDirectories })]) {
+        using program = await bench.load(one, { environment });
+        expect((await run(":", {}, program)).ending).to.equal(0);
+      }
+      expect(readdirSync(traces)).to.deep.equal([]);
+    });
+
     it("shares no files, processes or namespaces with another task of its program", async () => {
       const look = "echo /proc/[0-9]* /tmp/* /out/* /dev/shm/*; cd /proc/self/ns; ls -iL ipc mnt net pid uts";
       const running = run(`${look}; for d in out dev/shm tmp; do : >/$d/neighbour; done; ${WAIT}`);
@@ -307,6 +328,7 @@ describe("the container runtime", function () {
       ["time", "exec sleep 600", "timeLimit", /time limit of 0.3 s.*--seconds/, { steps: 300_000n }],
       ["memory", GROW, "memoryLimit", /memory limit of 64 MiB.*--memory/],
       ["memory, in a child process", `(${GROW}); exec sleep 600`, "memoryLimit", /memory limit/],
+      ["memory, at the start of a pipe", `sh -c '${GROW}' | cat`, "memoryLimit", /memory limit/],
       [
         "processes",
         "(while :; do sleep 600 & done); exec sleep 600",

@@ -119,7 +119,15 @@ describe("the image of an environment.yml", function () {
   });
 
   for (const [what, script, code, reason] of [
-    ["a missing command", 'echo "reverse: $(rev)"', 127, "a missing command: .*rev: command not found"],
+    [
+      "a missing command",
+      'echo "reverse: $(rev)"',
+      127,
+      "a missing command: .*rev: command not found.*Add util-linux to",
+    ],
+    ["a missing program of its own", "./tool a; echo done", 127, "line 1: ./tool a: command not found.*--files"],
+    ["a missing program in a script", "echo './tool; :' >a.sh; bash a.sh", 127, "a.sh: line 1: ./tool: command not"],
+    ["a crash under sh -c", `x=$(sh -c 'kill -SEGV $$'); echo done`, 1, "a killed command: .*signal 11"],
     ["a missing command whose error it discards", "absent 2>/dev/null; true", 127, "absent: command not found"],
     ["a killed command", `bash -c 'sh -c "kill -KILL \\$\\$"; true'`, 1, "a killed command"],
     ["a process that is left running", "(sleep 600; echo late) &", 1, "left a process running"],
@@ -134,6 +142,16 @@ describe("the image of an environment.yml", function () {
   it("lets a script test for a command, and kill its own process", async () => {
     const script = "command -v rev; sleep 600 & kill $!; sleep 600 & { kill -9 $!; wait $!; } 2>/dev/null; echo done";
     expect(await run(await build(""), script)).to.include({ ending: 0, stdout: "done\n" });
+  });
+
+  it("lets a script handle a failure, and keeps its arguments and exit codes", async () => {
+    const script = `./tool || echo fallback; bash -c ./tool || echo nested; cat <absent; wait -n
+timeout 0.01 sleep 9; echo $?; { timeout -s KILL 0.01 sleep 9; } 2>/dev/null
+stop() { kill -9 $1; wait $1; }; sleep 600 & stop $! 2>/dev/null
+true | false last; echo $? \${PIPESTATUS[@]}; false last; echo $_ $0 $# $LINENO`;
+    const stdout = "fallback\nnested\n124\n1 0 1\nlast sh 0 4\n";
+    const result = await run(await build(""), script);
+    expect(result, result.log).to.include({ ending: 0, stdout });
   });
 
   it("can be empty", async () => {

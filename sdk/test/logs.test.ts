@@ -143,6 +143,7 @@ describe("warnings in a task's log", () => {
       "bash: 41 Segmentation fault      tool",
       "Terminated",
       "Killed",
+      "conun: signal 11 has ended the command in line 1 of sh: tool",
     ],
     cutShort: ["conun: error: the task got signal 15"],
     skipped: ["gzip: /in/a.bed has 1 other link -- file ignored"],

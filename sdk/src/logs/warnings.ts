@@ -7,7 +7,29 @@ interface Warning {
   /** They run on all that tasks write, so each begins with fixed text and has no unbounded repetition. */
   readonly patterns: readonly RegExp[];
   /** Such a line fails the task with this exit code. Only the stored logs of earlier releases have it as a warning. */
-  readonly failure?: { readonly code: number; readonly advice: string };
+  readonly failure?: { readonly code: number; readonly advice: string | ((line: string) => string) };
+}
+
+/** The packages of conda-forge with the commands that most Linux desktops have and a built image lacks. */
+const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  bc: ["bc", "dc"],
+  make: ["make"],
+  perl: ["perl"],
+  rsync: ["rsync"],
+  unzip: ["unzip"],
+  "util-linux": ["column", "flock", "getopt", "hexdump", "rev", "uuidgen"],
+  xz: ["unxz", "xz", "xzcat"],
+  zip: ["zip"],
+};
+
+function adviceOnMissing(line: string): string {
+  const [, command = ""] = /([^\s:‘']+)[’']?: (?:(?:command )?not found|No such file or directory)$/.exec(line) ?? [];
+  const name = Object.keys(PACKAGES).find((one) => PACKAGES[one]?.includes(command));
+  const remedy =
+    name === undefined
+      ? "Add its conda package to the dependencies in the file of --env, or send your own program with --files."
+      : `Add ${name} to the dependencies in the file of --env.`;
+  return `${remedy} If the command is optional, test for it first with \`command -v\`.`;
 }
 
 /** To report another line, add a pattern or a kind. Workers store the kinds' names, and clients skip those that they do not know. */
@@ -23,10 +45,7 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
       // The programs that start another one.
       /(?:\benv|\bxargs|\bnice|: failed to run command):? [^\s:]{1,200}: No such file or directory/,
     ],
-    failure: {
-      code: 127,
-      advice: "Add its package to the environment. If the command is optional, test for it first with `command -v`.",
-    },
+    failure: { code: 127, advice: adviceOnMissing },
   },
   missingFile: {
     what: "a missing file",
@@ -51,10 +70,14 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
     failure: { code: 1, advice: "Compress standard input instead, as in `gzip -c < FILE > /out/FILE.gz`." },
   },
   crossDevice: { what: "a failed rename or link across file systems", patterns: [/[Cc]ross-device link/] },
-  // bash and dash, when a signal has ended a command.
+  // bash, dash and the trap of a built image, when a signal has ended a command.
   killed: {
     what: "a killed command",
-    patterns: [/: {1,8}\d{1,9} (?:Killed|Segmentation fault|Aborted)\b/, /^(?:Terminated|Killed)(?:$| {2})/m],
+    patterns: [
+      /: {1,8}\d{1,9} (?:Killed|Segmentation fault|Aborted)\b/,
+      /^(?:Terminated|Killed)(?:$| {2})/m,
+      /^conun: signal \d/m,
+    ],
     failure: {
       code: 1,
       advice:
@@ -107,7 +130,8 @@ export class WarningScanner {
     for (const [kind, { what, failure }] of this.#kinds) {
       const line = this.#found.get(kind);
       if (line === undefined || failure === undefined) continue;
-      return { code: failure.code, reason: `The task logged ${what}: "${line}". ${failure.advice}` };
+      const advice = typeof failure.advice === "string" ? failure.advice : failure.advice(line);
+      return { code: failure.code, reason: `The task logged ${what}: "${line}". ${advice}` };
     }
     return undefined;
   }

@@ -10,12 +10,7 @@ import { openWorkers, WORKERS, type Worker } from "./workers.ts";
 /** Programs about what surrounds a computation. */
 export const SURROUNDINGS: readonly Case[] = readCases(at("test/differential/containers/programs"));
 /** The programs of the sandbox, whose limits containers do not have. */
-export const COMPUTATIONS: readonly Case[] = CASES.map((one) => ({
-  ...one,
-  reports: undefined,
-  differs:
-    one.language === "c" && one.title === "a seed from the process id" ? "every task has the same id" : undefined,
-}));
+export const COMPUTATIONS: readonly Case[] = CASES.map((one) => ({ ...one, reports: undefined, differs: undefined }));
 
 /** One way to run a program. */
 export interface Cell {

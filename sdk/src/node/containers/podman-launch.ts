@@ -1,10 +1,11 @@
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { Cgroup } from "./cgroup.ts";
 import { endingOf, inspect } from "./ending.ts";
 import { splitEnvironment } from "./environment.ts";
 import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
 import type { Podman } from "./podman.ts";
+import { HOOK_STAGE, processIdHook } from "./process-ids.ts";
 import { containerArguments, lifetimeSeconds } from "./run-arguments.ts";
 import { asSentinel } from "./sentinel.ts";
 
@@ -20,6 +21,7 @@ export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
       writeFileSync(join(folder, "environment"), file);
       const args = [
         `--pidfile=${join(folder, PID_FILE)}`,
+        `--hooks-dir=${writeHooks(spec)}`,
         "--interactive",
         "--sig-proxy=false",
         "--log-driver=passthrough",
@@ -36,4 +38,13 @@ export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
     ending: async (status, log) => endingOf(status, await inspect(podman, name), log),
     remove: () => podman.remove(name),
   };
+}
+
+/** Podman takes hooks only from files. @returns Their folder. */
+function writeHooks({ folder, environment }: LaunchSpec): string {
+  const hooks = join(folder, "hooks");
+  const entry = { version: "1.0.0", hook: processIdHook(environment), when: { always: true }, stages: [HOOK_STAGE] };
+  mkdirSync(hooks);
+  writeFileSync(join(hooks, "process-ids.json"), JSON.stringify(entry));
+  return hooks;
 }

@@ -19,6 +19,7 @@ import { latestEntries } from "./environment.ts";
 import type { LaunchSpec } from "./launch.ts";
 import { unescapeMountField } from "./mounts.ts";
 import type { CreatedContainer } from "./podman.ts";
+import { HOOK_STAGE, type OciHook, processIdHook } from "./process-ids.ts";
 import { containerArguments } from "./run-arguments.ts";
 import { type OciMount, volumeMount } from "./volumes.ts";
 
@@ -31,6 +32,7 @@ export const BUNDLE_FOLDER = "bundle";
 interface OciConfig {
   readonly root: { readonly path: string };
   readonly process: { readonly env: readonly string[] };
+  readonly hooks?: Readonly<Record<string, readonly OciHook[]>>;
   readonly mounts: readonly OciMount[];
   readonly linux: {
     readonly cgroupsPath?: string;
@@ -110,7 +112,7 @@ export class Template {
 
   /** Writes the files from which crun starts a container. @throws Error if it would have no cgroup of its own. */
   writeBundle(spec: LaunchSpec): Bundle {
-    const { root, process, mounts, linux } = this.#config;
+    const { root, process, hooks, mounts, linux } = this.#config;
     const id = randomBytes(32).toString("hex");
     const renamed = (text: string): string =>
       text.replaceAll(this.#original.Id, id).replaceAll(this.#original.Name, basename(spec.folder));
@@ -125,6 +127,7 @@ export class Template {
       ...this.#config,
       root: { ...root, path: join(spec.folder, ROOT_FOLDER) },
       process: { ...process, args: spec.command, env: latestEntries([...process.env, ...spec.environment]) },
+      hooks: { ...hooks, [HOOK_STAGE]: [...(hooks?.[HOOK_STAGE] ?? []), processIdHook(spec.environment)] },
       mounts: mounts.map((mount) => {
         const volume = spec.volumes.find(({ target }) => target === mount.destination);
         return volume ? volumeMount(volume, mount) : this.#withOwnFile(mount, bundle);

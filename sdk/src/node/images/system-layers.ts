@@ -5,6 +5,7 @@ import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { GLIBC } from "./base.ts";
 import { installForImage, PREFIX, TARGETS } from "./conda-install.ts";
+import { LOAD_TRAP, TRAP, TRAP_FILE } from "./failed-commands.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import { type Layer, memoryLayer, textEntry } from "./layers.ts";
@@ -48,8 +49,9 @@ const ACCOUNTS = [
 ] as const;
 const TEXTS = {
   // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n${NOT_FOUND}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n${NOT_FOUND}\n${LOAD_TRAP}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
+  [TRAP_FILE]: TRAP,
   "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),
   "/etc/group": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:\n`).join(""),
   "/etc/nsswitch.conf": "passwd: files\ngroup: files\nhosts: files\n",

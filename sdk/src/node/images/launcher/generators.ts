@@ -14,17 +14,20 @@ CLOCK_MARGIN_SECONDS = 3600
 @contextlib.contextmanager
 def observed(holder, name, notice):
     """Calls notice with the result and the arguments of each call."""
-    original = getattr(holder, name)
+    original, is_active = getattr(holder, name), True
 
     def observing(*arguments, **named):
         result = original(*arguments, **named)
-        notice(result, *arguments, **named)
+        # A library may keep this function, and call it while Python shuts down.
+        if is_active:
+            notice(result, *arguments, **named)
         return result
 
     setattr(holder, name, observing)
     try:
         yield
     finally:
+        is_active = False
         setattr(holder, name, original)
 
 

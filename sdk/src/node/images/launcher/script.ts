@@ -62,7 +62,7 @@ class Script:
                 self._reads_file("open", [constant])
             sys.addaudithook(self._reads_file)
         with self._without_streams(), self.generators.watching():
-            with observed(type(os.environ), "__getitem__", self._reads_variable):
+            with observed(type(os.environ), "__getitem__", self._reads_variable), observed(os, "getpid", self._reads_id):
                 if mode == "imports":
                     imports.preload(body)
                 exec(setup, vars(main))
@@ -85,6 +85,12 @@ class Script:
             # Libraries read every variable to find their own, or to start a process.
             if ending.is_own(caller.f_code) or name in caller.f_code.co_consts:
                 self.obstacle = "reads CONUN_SEED"
+
+    def _reads_id(self, _value):
+        """It may become a seed, which all tasks of the container would share. The Python client only compares it."""
+        caller = sys._getframe(1).f_back
+        if caller and ending.is_own(caller.f_code) and not caller.f_globals.get("__name__", "").startswith("conun."):
+            self.obstacle = "reads its process id"
 
     @contextlib.contextmanager
     def _without_streams(self):
