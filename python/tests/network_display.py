@@ -12,9 +12,9 @@ import joblib
 import conun
 from conun.display import Display
 
-PLAN = r"conun: tasks .*\n +cost .* CON .*\n +budget .*\n +results .*fraud proofs.*\nconun: job 0x\w{64}\n"
+PLAN = r"conun: tasks .*\n +cost .* CON .*\n +budget .*\n +results .*\n +checks .*\nconun: job 0x\w{64}\n"
 TIME_AND_COST = r"in (\d+ min )?\d+ s for about [\d.]+ CON"
-ASSURANCE = r"(?:Every result was checked|The checks rule out, with 95 % confidence, .*)\. (?:No audit|Audits).*"
+ASSURANCE = r"(?:Every result was checked|The checks rule out, with 99 % confidence, .*)\. (?:No audit|Audits).*"
 SUMMARY = rf"conun: 3 results {TIME_AND_COST}; spot checks: \d of 3 tasks recomputed locally\. {ASSURANCE}\n"
 TOTAL = rf"conun: \d results of (\d) jobs {TIME_AND_COST}; the last job was (0x\w+)\. In the least checked job: .*\n"
 

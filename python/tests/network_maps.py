@@ -4,9 +4,11 @@ import contextlib
 import datetime
 import io
 import json
+import logging
 import os
 import struct
 import tempfile
+import time
 import traceback
 import unittest
 import warnings
@@ -65,6 +67,17 @@ class Maps(unittest.TestCase):
         self.assertEqual(others, [None] * 20)
         self.assertIsInstance(last, conun.TaskFailed)
         self.assertRegex("".join(traceback.format_exception(last)), "today's date.*Pass the date as an argument")
+        self.refusal(conun.ResultDiffers, "(?s)today's date.*Pass the date", conun.map(age, [1990]))
+
+    def test_a_function_may_print_and_log_the_date(self):
+        def stamped(number):
+            print(time.strftime("%H:%M:%S"), number)
+            logging.info("%s", datetime.datetime.now())
+            return number, time.time()
+
+        with contextlib.redirect_stdout(io.StringIO()):
+            [(number, reading)] = conun.map(stamped, [1], trial=False)
+        self.assertEqual((number, type(reading)), (1, float))
 
     def test_warnings_come_before_payment_also_without_progress(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())

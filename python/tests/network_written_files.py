@@ -50,6 +50,14 @@ class WrittenFiles(unittest.TestCase):
         self.assertEqual(Path("all.log").read_text().split(), ["earlier", *"234"])
         self.assertEqual([os.path.getsize("large"), len(os.listdir("data"))], [11 * 2**20, 3])
 
+    def test_a_child_extends_a_sent_file_but_does_not_replace_an_excluded_one(self):
+        Path("sent.txt").write_text("earlier\n")
+        options = {"files": ".", "exclude_files": "*.log", "return_exceptions": True, "progress": False}
+        commands = ["echo new >> sent.txt", "echo new >> all.log"]
+        sent, excluded = conun.map(os.system, commands, native=True, **options)
+        self.assertEqual([sent, type(excluded)], [0, conun.FilesNotPlaced])
+        self.assertEqual([Path("sent.txt").read_text(), Path("all.log").read_text()], ["earlier\nnew\n", "earlier\n"])
+
     def test_and_those_of_joblib(self):
         with joblib.parallel_config("conun", native=True, progress=False, trial=False):
             self.assertEqual(joblib.Parallel()(joblib.delayed(self.save)(n) for n in (1, 2)), [4, 6])

@@ -18,8 +18,12 @@ def outputs_of(parcel, allow_pickle=False, has_sections=True):
     environment = {name: os.environ[name] for name in ("LD_LIBRARY_PATH", "SYSTEMROOT") if name in os.environ}
     with tempfile.TemporaryDirectory() as folder:
         script, *_ = parcel.write(Path(folder), allow_pickle, has_sections)
-        command = [sys.executable, script]
-        tasks = [subprocess.run(command, input=one, capture_output=True, env=environment) for one in parcel.inputs]
+        tasks = []
+        for one in parcel.inputs:
+            # As on a worker, standard input is a file.
+            Path(folder, "stdin").write_bytes(one)
+            with open(f"{folder}/stdin") as file:
+                tasks.append(subprocess.run([sys.executable, script], stdin=file, capture_output=True, env=environment))
     # As a worker does after a native task.
     Path("/tmp/.conun-stderr").unlink(missing_ok=True)
     return [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]

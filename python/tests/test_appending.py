@@ -32,7 +32,6 @@ class Stream:
         self.packer.release()
         self.parcel = self.packer.parcel(calls)
         self.appender = Appender(self.packer, self.parcel, calls, [])
-        self.packer.tried |= self.appender.code
 
     def call(self, function, *arguments):
         capturer = self.packer.capturer

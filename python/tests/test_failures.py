@@ -15,7 +15,7 @@ from tasks import Project, called
 from conun.call import CallFuture
 from conun.decoding import Decoder
 from conun.delivery import Delivery
-from conun.receiving import answer_of
+from conun.receiving import answer_of, with_local_errno
 from conun.remote.raising import description_of
 
 
@@ -31,7 +31,7 @@ class Failures(Project):
         self.assertIn("line 6, in divide", str(called(self.module("packed", source).make(), 0)))
 
     def test_a_missing_file_and_an_early_exit_are_explained(self):
-        self.assertIn("files=", called(open, "missing.csv").__notes__[0])
+        self.assertIn('that path begins, such as files="."', called(open, "prices/a.csv").__notes__[0])
         self.assertIn("exited without a result", str(called(os._exit, 0)))
 
     def test_a_missing_network_is_explained(self):
@@ -171,6 +171,8 @@ class Exceptions(Scripts):
 
         error = raised(lambda: throw(44, os.strerror(44), "a.txt"))
         self.assertEqual((error.errno, str(error)), (2, f"[Errno 2] {os.strerror(2)}: 'a.txt'"))
+        words = with_local_errno("FileNotFoundError: [Errno 44] No such file", error)
+        self.assertEqual(words, "FileNotFoundError: [Errno 2] No such file")
         self.assertEqual((raised(lambda: throw(44, "passed on")).errno, raised(spell_out).errno), (2, 44))
 
     def test_no_method_of_an_installed_class_runs_by_itself(self):

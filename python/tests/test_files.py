@@ -76,4 +76,6 @@ class Files(Project):
             job = display.begin(1)
             for note in "packing", "warning: skipped links", "plan\n\ntask 3 failed", "warning: posting anyway":
                 display.command_note(job, note, "plan" if note.startswith("plan") else None)
+            self.assertNotIn("posting anyway", shown.getvalue())
+            display.posted(job, "0x1")
         self.assertRegex(shown.getvalue(), "(?s)^conun: warning: skipped links.*posting anyway.*task 3 failed")

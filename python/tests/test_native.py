@@ -175,3 +175,28 @@ class InnerPools(Scripts):
         calls.submit(script.cubes, 3)
         for parcel in calls.parcel(), Parcel(script.cubes, [(3,)], is_native=True), Parcel(script.cubes, [(3,)]):
             self.assertEqual(results_of(parcel), [([0, 1, 8], 27)])
+
+    def test_so_it_does_to_a_pool_of_new_interpreters_which_draw_different_numbers(self):
+        script = self.script("""
+            import concurrent.futures, dataclasses, multiprocessing, random
+
+            dice = random.Random()
+
+            @dataclasses.dataclass
+            class Cube:
+                volume: int
+
+            def cube(x):
+                return Cube(x**3), dice.random(), random.random()
+
+            def cubes(work):
+                with multiprocessing.get_context("spawn").Pool(1) as pool:
+                    first = pool.apply(cube, [2])
+                with concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("forkserver")) as executor:
+                    second = executor.submit(work, 3).result()
+                return first[0].volume, second[0].volume, len({*first[1:], *second[1:]})
+        """)
+        calls = Calls(script.cube, 1, pool="lab", native=True)
+        calls.submit(script.cubes, script.cube)
+        for parcel in calls.parcel(), Parcel(script.cubes, [(script.cube,)], is_native=True):
+            self.assertEqual(results_of(parcel), [(8, 27, 4)])

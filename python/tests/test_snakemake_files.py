@@ -269,10 +269,21 @@ class Returned(Files):
         self.assertIn("outside the working folder", self.failure('shell: "printf a > ../beside; touch {output}"'))
         self.assertEqual([os.listdir(".."), self.kept()], [["inner"], ["a"]])
 
-    def test_lines_for_a_computed_name_do_not_replace_the_file(self):
-        self.write("a.log", "earlier")
-        self.assertIn("read or extend", self.failure('shell: "n=a; printf new >> $n.log; touch {output}"'))
-        self.assertEqual([Path("a.log").read_text(), self.kept()], ["earlier", ["new"]])
+    def test_a_file_that_the_job_did_not_get_is_not_replaced(self):
+        for name in "a.log", "a.txt", "tables/a.excluded", "tables/b":
+            self.write(name, "earlier")
+        command = (
+            "n=a; printf new >> $n.log; printf new | dd of=$n.txt oflag=append conv=notrunc; "
+            "printf new >> {input}/$n.excluded; printf new >> {input}/b; touch {output}"
+        )
+        self.assertIn("read or extend", self.failure('input: "tables"', f'shell: "{command}"'))
+        texts = [Path(name).read_text() for name in ("a.log", "a.txt", "tables/a.excluded", "tables/b")]
+        self.assertEqual(texts, ["earlier", "earlier", "earlier", "earliernew"])
+
+    def test_a_picture_replaces_that_of_an_earlier_job(self):
+        self.write("Rplots.pdf", "earlier")
+        self.rule('shell: "n=Rplots; printf new > $n.pdf; touch {output}"')
+        self.assertEqual([Path("Rplots.pdf").read_text(), self.kept()], ["new", ["earlier"]])
 
     def test_jobs_at_the_same_time_all_append_to_a_shared_file(self):
         self.write("all.log", "earlier\n")

@@ -23,8 +23,8 @@ from unittest import mock
 
 import numpy
 import pandas
-from jobs import until
-from tasks import Project, results_of
+from jobs import result_event, until
+from tasks import Project, outputs_of, results_of
 
 import conun
 from conun.errors import Caller
@@ -36,17 +36,18 @@ from conun.verdict import describe_difference, obstacle_in
 NAN = float("nan")
 
 
-def tried(parcel, seconds=60):
+def tried(parcel, seconds=60, rounds_up=False):
     ended = threading.Event()
-    trial = Trial(parcel, seconds, ended.set)
+    trial = Trial(parcel, seconds, ended.set, rounds_up)
     ended.wait()
     return trial
 
 
 def differences_of(function, inputs, results=None):
     parcel = Parcel(function, zip(inputs))
-    pairs = zip(tried(parcel).reports.values(), results or results_of(parcel), strict=True)
-    return [describe_difference(report, result, parcel) for report, result in pairs]
+    first, repeated = (tried(parcel, rounds_up=one).reports for one in (False, True))
+    results = results or results_of(parcel)
+    return [describe_difference(first[index], one, parcel, repeated[index]) for index, one in enumerate(results)]
 
 
 def verdicts(*arguments):
@@ -182,6 +183,9 @@ class Certainty(Project):
                 (lambda _: (numpy.float64(0.5), 4999950000), (0.6, 704982704)),
                 (lambda x: numpy.sqrt(x) * float(os.getenv("SCALE", "1")), 1.0),
                 (lambda x: x / 2, 0.25),
+                (lambda x: math.sqrt(x + 1) / 3, 0.2),
+                (lambda x: numpy.linspace(0, x, 7) / 3, numpy.zeros(7)),
+                (lambda x: [numpy.float64(x)] * 2, [1.0] * 3),
                 (lambda _: hashlib.sha256(b"a").hexdigest(), "0a"),
                 (lambda _: 1 / 0, 1),
                 (abs, failure),
@@ -190,6 +194,12 @@ class Certainty(Project):
             self.assertTrue(self.is_certain(function, there), index)
 
     def test_an_equally_valid_result_is_not(self):
+        def chaotic(x):
+            values = [math.sin(x)]
+            for _ in range(200):
+                values.append(3.9 * values[-1] * (1 - values[-1]))
+            return values[-1]
+
         def timed(x):
             start = time.perf_counter()
             return x, time.perf_counter() - start, f"took {time.perf_counter() - start:.1f} s"
@@ -201,8 +211,8 @@ class Certainty(Project):
                 (lambda _: datetime.datetime.now(), datetime.datetime(2000, 1, 1, microsecond=1)),
                 (lambda _: f"{sum([0.1] * 10)!r:.12}", "1.0"),
                 (lambda _: 1.0, 1.00001),
-                (lambda x: {"residual": math.sin(x), "steps": 12}, {"residual": 0.2, "steps": 13}),
-                (lambda x: [numpy.float64(x)] * 2, [1.0] * 3),
+                (lambda x: {"residual": math.sin(x) / 1e9, "steps": 12}, {"residual": 2e-9, "steps": 13}),
+                (lambda x: {"last": chaotic(x), "steps": 12}, {"last": 2.0, "steps": 13}),
                 (lambda _: (socket.gethostname(), os.getpid()), ("task", 1)),
                 (lambda _: max(set("ab"), key=len).upper(), "b"),
                 (lambda _: ["a", "b"], ["b", "a"]),
@@ -210,6 +220,63 @@ class Certainty(Project):
             ]
         ):
             self.assertFalse(self.is_certain(function, there), index)
+
+
+class EndedCommand:
+    """Has posted its job early, and has ended before the local trial. No worker does that on demand."""
+
+    def __init__(self, events):
+        self._events = events
+
+    @property
+    def is_over(self):
+        return not self._events
+
+    def events(self):
+        while self._events:
+            yield self._events.pop(0)
+
+    def wait(self):
+        time.sleep(0.01)
+
+    def post(self):
+        pass
+
+    cancel = wake = post
+
+
+class EarlyPosting(unittest.TestCase):
+    def first_result(self, function, there, running, last):
+        [(_, output)] = outputs_of(Parcel(float, [(there,)]))
+        trial = {"event": "trial", "results": [], "running": running}
+        command = EndedCommand([trial, {"event": "posted", "jobId": "0x1"}, result_event(0, output), last])
+        with mock.patch("conun.run.Command", lambda _: command):
+            return next(iter(conun.map(function, [1, 2], progress=False)))
+
+    def test_no_differing_result_is_given_however_the_job_ends(self):
+        failure = {"ok": False, "code": "TASKS_UNSOLVED", "message": "A task has no result.", "hint": "Retry it."}
+        for running, last in ([0, 1], failure), ([0, 1], result_event(1, b"")), (None, failure):
+            with self.assertRaisesRegex(conun.ResultDiffers, "(?s)here: +1.0.*workers: 5.0.*trial=False"):
+                self.first_result(lambda x: math.sqrt(x), 5, running, last)
+        self.assertEqual(self.first_result(lambda x: math.sqrt(x), 1, [0, 1], failure), 1)
+
+    def test_a_result_that_depends_on_rounding_is_given_with_a_warning(self):
+        with self.assertWarnsRegex(conun.ResultMayDiffer, "amplifies rounding"):
+            self.assertEqual(self.first_result(lambda x: (math.sqrt(x) + 1e-30 - x) * 1e18, 5, [0, 1], {}), 5)
+
+
+class Corrections(unittest.TestCase):
+    def test_a_map_that_has_given_a_forged_result_does_not_end_as_a_success(self):
+        forged, first, second = (output for _, output in outputs_of(Parcel(float, [(9,), (1,), (2,)])))
+        events = [{"event": "posted", "jobId": "0x1"}, result_event(0, forged)]
+        with mock.patch("conun.run.Command", lambda _: EndedCommand(events)):
+            results = conun.map(float, [1, 2], progress=False, trial=False)
+            loop = iter(results)
+            self.assertEqual(next(loop), 9)
+            events.extend([result_event(0, first), result_event(1, second)])
+            with self.assertRaisesRegex(conun.ResultReplaced, "attach"):
+                next(loop)
+        self.assertEqual(results.replaced, {0: 1, 1: 2})
 
 
 class Effects(Project):

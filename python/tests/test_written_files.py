@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -28,7 +29,7 @@ write.__module__ = "__main__"
 
 
 def contents(folder=".", pattern="[!.]*"):
-    return {str(path): path.read_text() for path in Path(folder).rglob(pattern) if path.is_file()}
+    return {str(path): path.read_text("latin1") for path in Path(folder).rglob(pattern) if path.is_file()}
 
 
 def kept():
@@ -54,15 +55,19 @@ class AtHome(unittest.TestCase):
 
 
 class Mapped(AtHome):
-    def mapped(self, function, inputs, meanwhile=lambda: None, is_saved=True, is_new_job=True):
+    def mapped(self, function, inputs, meanwhile=lambda: None, is_saved=True, is_new_job=True, sent=()):
         parcel = Parcel(function, zip(inputs))
-        files = WrittenFiles((), parcel.folders.texts, None, lambda _: None)
+        files = WrittenFiles(parcel.folders.texts, None, lambda _: None)
         files.begin(is_new_job)
+        files.sent = dict(sent)
+        received = {name: Path(path).read_text() for name, path in files.sent.items()}
         meanwhile()
         script, *_ = parcel.write(Path(tempfile.mkdtemp(dir=self.outside)))
         results = []
         for index, one in enumerate(parcel.inputs):
             out = Path(tempfile.mkdtemp(dir=self.outside))
+            for name, text in received.items():
+                write(out / name, text)
             task = subprocess.run([sys.executable, script], input=one, capture_output=True, cwd=out)
             names = [str(path.relative_to(out)) for path in out.rglob("*") if path.is_file()]
             files.add(index, {"names": names, "digest": "", **({"folder": out} if is_saved else {})})
@@ -120,10 +125,24 @@ class Mapped(AtHome):
         def with_header(name):
             write(name, "x\n2\n", "a")
 
-        for function in after_a_test, after_a_read, with_header, lambda name: os.system(f"echo new >> {name}"):
+        def in_a_child(name):
+            subprocess.run(["dd", f"of={name}", "oflag=append", "conv=notrunc"], input=b"new", check=True)
+
+        def in_a_library(name):
+            sqlite3.connect(name).execute("create table t (a)").connection.close()
+
+        for function in after_a_test, after_a_read, with_header, in_a_child, in_a_library:
             write("a.csv", "x\n1\n")
             [failure] = self.mapped(function, ["a.csv"])
             self.assertEqual([type(failure), visible()], [FilesNotPlaced, {"a.csv": "x\n1\n"}], function)
+
+    def test_a_child_replaces_only_a_file_that_the_task_has_received_under_that_name(self):
+        os.mkdir("tables")
+        for sent, wanted in ({"a": "a"}, "01\n"), ({}, "0"), ({"a": "tables/a"}, "0"):
+            write("a", "0")
+            write("tables/a", "other")
+            [result] = self.mapped(lambda name: os.system(f"echo 1 >> {name}"), ["a"], sent=sent)
+            self.assertEqual([Path("a").read_text(), isinstance(result, FilesNotPlaced)], [wanted, wanted == "0"])
 
     def test_attach_neither_replaces_nor_appends_twice(self):
         write("a.txt", "mine")
@@ -168,7 +187,3 @@ class Placed(AtHome):
         os.symlink("real", "link")
         self.assertEqual([self.place("link/a"), self.place("made.py", named=["made.py"])], [None, None])
         self.assertEqual(visible(), {"real/a": "theirs", "made.py": "theirs"})
-
-    def test_a_database_is_not_replaced(self):
-        write("a.db", "SQLite format 3\0")
-        self.assertIn("read or extend", self.place("a.db"))

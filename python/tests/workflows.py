@@ -35,6 +35,9 @@ def run_task(arguments):
         Path(root, "in").mkdir()
         for name, path in task["files"].items():
             subprocess.run(["cp", "-R", path, f"{root}/in/{name}"], check=True)
+        # As --conun-exclude-files would.
+        for file in Path(root, "in").rglob("*.excluded"):
+            file.unlink()
         for file in Path(root, "in/task").iterdir():
             # A longer path would corrupt pickled values.
             if file.suffix != ".zip" and not re.search(rb"^\x80|pickle\.loads", file.read_bytes()):

@@ -66,7 +66,7 @@ class Appender:
 
     def _may_fit(self, calls: list[Call]) -> bool:
         code = code_of(calls)
-        needs_trial = self._packer.options.trial_seconds and not code <= self._packer.tried
+        needs_trial = self._packer.options.trial_seconds and not code <= self._packer.tried | self.code
         has_files = any(part.task_files or part.context.task_files for one in calls for part in one.parts)
         if needs_trial or has_files or code in self._refused or calls[0].settings != self._settings:
             return False

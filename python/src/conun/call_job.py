@@ -6,7 +6,7 @@ import functools
 import sys
 import threading
 import weakref
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any
 
 from .appending import Appender
@@ -51,6 +51,8 @@ class CallJob:
         # The indexes of a stream's futures that have ended.
         self._ended: collections.deque[int] = collections.deque()
         self._appender: Appender | None = None
+        # The code of the first calls, once their job has opened a stream.
+        self._compared_code: frozenset[Hashable] = frozenset()
         self._run: Run | None = None
         self.stream: CallStream | None = None
         self.thread = threading.Thread(target=calls[0].context.run, args=[self._work], name="conun", daemon=False)
@@ -93,14 +95,16 @@ class CallJob:
             self._appender = Appender(packer, parcel, calls, warnings)
             budget = ["--budget", con_text(granted), "--yes"] if shared.budget else []
             name = name_flags(calls[0].name, options.flags)
+            may_fork_now = functools.partial(may_fork, {one.thread for one in calls})
             choices = Choices(
                 [*name, *calls[0].flags, *options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
                 ordered=False,
                 raises=False,
                 display=shared.display,
-                trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls}) else 0,
+                trial_seconds=options.trial_seconds if may_fork_now() else 0,
                 stops_at=shared.delivery.stops_at,
                 allow_pickle=options.allow_pickle,
+                may_fork=may_fork_now,
             )
             on_replaced = functools.partial(shared.delivery.replace, self._correctable)
             origin_of = functools.partial(origin_among, self._correctable)
@@ -127,6 +131,9 @@ class CallJob:
         try:
             for result in run.results(command):
                 self._open_stream(run, command)
+                if result is not None:
+                    # Other streams may take this code only once the comparison has passed.
+                    self._shared.packer.tried |= self._compared_code
                 if result is None:
                     if self.stream:
                         self._serve(self.stream, run, command)
@@ -156,7 +163,7 @@ class CallJob:
             return
         appender, self._appender = self._appender, None
         if run.appends:
-            self._shared.packer.tried |= appender.code
+            self._compared_code = appender.code
             for index, future in list(self._futures.items()):
                 self._watch(index, future, command)
             self.stream = CallStream(appender, command.wake)

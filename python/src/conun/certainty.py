@@ -8,6 +8,7 @@ import sys
 import time
 from typing import Any
 
+from .outline import differences
 from .parcel import Parcel
 from .trial_child import Report
 
@@ -89,8 +90,17 @@ def has_date(found: list[Pair]) -> bool:
     return any(least // unit <= abs(one - other) <= most / unit + 1 for one, other in numbers for unit in TIME_UNITS)
 
 
-def is_certain(report: Report, found: list[Pair], parcel: Parcel) -> bool:
-    """found: the parts in which two values differ."""
+def is_unstable(floats: list[Any], report: Report, repeated: Report) -> bool:
+    """Whether the repeated call has changed one of these parts, as with a chaotic iteration or a library's timing."""
+    changed = [one for one, _ in differences(report.outline, repeated.outline)]
+    # A list stands for a different number of steps, and cannot be matched with its items.
+    if changed and any(isinstance(one, list) for one in [*floats, *changed]):
+        return True
+    return not set(map(repr, floats)).isdisjoint(map(repr, changed))
+
+
+def is_certain(report: Report, found: list[Pair], parcel: Parcel, repeated: Report | None) -> bool:
+    """found: the parts in which two values differ. repeated: the same local call, with another rounding."""
     if has_overflow(found):
         return True
     names, modules = parcel.names, parcel.used_modules()
@@ -103,8 +113,12 @@ def is_certain(report: Report, found: list[Pair], parcel: Parcel) -> bool:
         return False
     kinds = {kind_of(*pair) for pair in found}
     is_inexact = modules & INEXACT_MODULES or modules - sys.stdlib_module_names - parcel.decoder.own
-    if is_inexact and kinds & {Kind.ROUNDING, Kind.FLOAT, Kind.BYTES} and not report.reads_environment:
-        return False
+    if is_inexact and not report.reads_environment:
+        floats = [one for one, other in found if kind_of(one, other) is Kind.FLOAT]
+        if floats and repeated and is_unstable(floats, report, repeated):
+            return False
+        if not floats and kinds & {Kind.ROUNDING, Kind.BYTES}:
+            return False
     kinds.discard(Kind.ROUNDING)
     if modules & MEASURING_MODULES or ("datetime" in modules and names & {"now", "utcnow"}):
         kinds -= {Kind.FLOAT, Kind.DIGITS, *([Kind.INTEGER] if names & MAKING_INTEGERS else [])}

@@ -45,6 +45,8 @@ class JobProgress:
     computed: int = 0
     status: str = ""
     plan: str = ""
+    # It waits until the job is posted, which this process may still prevent.
+    posting_note: str = ""
     is_unfinished: bool = False
     is_paused: bool = False
 
@@ -171,7 +173,7 @@ class Display:
             rows = re.findall(r"(?m)^\S+", text)
             self._print_once(text, f"{len(str(job.total))} {rows}")
         elif text.startswith("warning: posting anyway"):  # the reasons are in the plan
-            self.note(text.removesuffix(" (--yes)") + ("" if self._is_wanted else job.plan))
+            job.posting_note = text.removesuffix(" (--yes)") + ("" if self._is_wanted else job.plan)
         else:
             self.note(text)
 
@@ -195,6 +197,8 @@ class Display:
 
     def posted(self, job: JobProgress, job_id: str) -> None:
         job.is_unfinished = True
+        if job.posting_note:
+            self.note(job.posting_note)
         self.command_note(job, f"job {job_id}", "plan")
 
     def count_failure(self) -> None:

@@ -63,7 +63,9 @@ class ResultDiffers(ConunError, ResultMayDiffer):
     """Tasks do not give what the function gives in this process, so the job has been stopped."""
 
     def __str__(self) -> str:
-        return "\n".join([*self.args, "If the tasks' results are right nevertheless, pass trial=False."])
+        # With a code, the sandbox itself has ended the task, and would do so without the comparison too.
+        advice = [] if self.code else ["If the tasks' results are right nevertheless, pass trial=False."]
+        return "\n".join([*self.args, *advice])
 
 
 class Caller:
@@ -85,4 +87,4 @@ class Caller:
 
 
 class ResultReplaced(UserWarning):
-    """A result that the loop has given was found wrong since."""
+    """A result that was given has been found wrong since. A map raises it at its end, and an executor warns."""

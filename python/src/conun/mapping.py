@@ -113,7 +113,7 @@ def map(
     native: runs the tasks in containers, with the declared packages, or else with your installed versions. Results
         then rest on trust in the pool and on spot checks, and there is no local trial.
     allow_pickle: returns any object, such as a fitted model. The pool's members can then run code on this machine.
-    confidence: the probability, such as 0.99, that spot checks catch a worker that is wrong in a tenth of its results.
+    confidence: the probability that checks catch a worker that is wrong in a tenth of its results; 0.99 by default.
     memory, replicas, gpus and others: as the options of `conun job map`; see docs/reference/job-options.md.
     """
     check_function(function, "conun.map(function, inputs)", bool(request.get("native")))

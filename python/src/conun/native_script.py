@@ -26,7 +26,7 @@ def header_models(script: Path) -> object:
 
 
 def native_script(imports: list[str], names: set[str], keeps_process: bool, models: object = None) -> str:
-    """names: those in the function's code. All but the last line runs once for each container."""
+    """names: those in the function's code. All before the main block runs once for each container."""
     torch = [one for one in imports if one.startswith(("import torch", "from torch"))]
     has_optimizer = torch and ("optim" in names or any("optim" in one for one in torch))
     setup = [
@@ -43,6 +43,8 @@ def native_script(imports: list[str], names: set[str], keeps_process: bool, mode
         "with _native.setup(__file__):",
         *[textwrap.indent(one, "    ") for one in setup],
         'if __name__ == "__main__":',
-        "    _native.main(__file__)\n",
+        "    _native.main(__file__)",
+        "else:",
+        "    __getattr__ = _native.definitions_in_child(__file__)\n",
     ]
     return "\n".join(lines)

@@ -19,7 +19,7 @@ class Packer:
         self.options, self.caller = options, caller
         self.capturer = Capturer(initializer, options.is_native, options.is_seeded)
         self.generators = Streams()
-        # The code of the jobs that have opened a task stream, and so have passed their local trial.
+        # The code of the jobs that have opened a task stream, and have passed their local trial.
         self.tried: set[Hashable] = set()
 
     def parcel(self, calls: list[Call]) -> CallParcel:

@@ -12,7 +12,8 @@ import time
 from collections.abc import Callable, Collection
 from pathlib import Path
 
-from .remote.writing import APPENDED, UNSEEN, UPDATED
+from .remote.writing import ANEW, APPENDED, UNSEEN, UPDATED
+from .request import VERSION_HISTORY
 from .stamps import Stamp, stamp_of
 
 # In the working folder. It has the versions that were replaced, and those that could not be placed.
@@ -20,11 +21,14 @@ KEPT = ".conun-kept"
 CACHE = re.compile(
     r"(?i)(^|/)(__pycache__|\.(cache|ipynb_checkpoints|nv|snakemake|\w+_cache|DS_Store|conun-[^/]*))(/|$)"
 )
-HISTORY = re.compile(r"(?i)(^|/)(\.(git|hg|svn|jj|bzr|sl|pijul|dvc)|_darcs|git~1)[. ]*(/|$)")
+# With the other spellings that Windows accepts.
+HISTORY = re.compile(rf"(?i)(^|/)({VERSION_HISTORY}|git~1)[. ]*(/|$)")
 # What other programs load without being asked: a worker must not choose to add or change it.
 LOADED = re.compile(r"(?i)(\.(pyc?|pyd|so|smk)|snakefile|environment\.ya?ml)$|^\.|(^|/)(profiles|site-packages)/")
-# SQLite and HDF5, whose libraries extend a file that they find.
-DATABASES = b"SQLite format 3\0", b"\x89HDF\r\n"
+# The manner of a file that another process, a compiled library or a stopped task has written.
+UNKNOWN = "unknown"
+# Pictures, arrays and saved models, which programs do not extend.
+WRITTEN_WHOLE = ".pdf", ".png", ".jpg", ".jpeg", ".svg", ".npy", ".npz", ".pt", ".pth", ".safetensors", ".rds"
 # A smaller difference between a file system's clock and ours is only its tick.
 MIN_CLOCK_OFFSET_NS = 50_000_000
 MAX_REPORTED = 5
@@ -60,7 +64,7 @@ class Returned:
     """A task's files, which lie in `source` as they did in `base` (a path from the working folder)."""
 
     source: Path
-    # By a file's path from the working folder: how it was written, as in remote/writing.py.
+    # By a file's path from the working folder: how it was written, as in remote/writing.py, or UNKNOWN.
     manner_of: Callable[[str], str]
     # The paths, or their beginnings, that the user's code has in writing.
     named: Collection[str] = ()
@@ -111,6 +115,8 @@ class Placer:
             target.mkdir(parents=True, exist_ok=True)
             return
         manner = returned.manner_of(name)
+        if manner == UNKNOWN:
+            manner = ANEW if name.lower().endswith(WRITTEN_WHOLE) else UNSEEN
         if not os.path.lexists(target):
             move_whole(source, target)
         elif not target.is_file():
@@ -167,14 +173,11 @@ def require_replaceable(target: Path, manner: str, origin: Origin) -> None:
         raise Obstacle("your file differs, and may be newer than the job")
     if is_changed and not is_from_task:
         raise Obstacle("it has changed on this machine since the task was submitted")
-    if manner == UPDATED:
-        if is_changed:
-            raise Obstacle("another task has changed it too; give each task a file of its own")
-        return
-    with target.open("rb") as file:
-        if manner == UNSEEN or file.read(16).startswith(DATABASES):
-            advice = "give each task a file of its own, and remove those of earlier runs"
-            raise Obstacle(f"the task may have meant to read or extend the existing file, and did not get it; {advice}")
+    if manner == UPDATED and is_changed:
+        raise Obstacle("another task has changed it too; give each task a file of its own")
+    if manner == UNSEEN:
+        advice = "give each task a file of its own, and remove or send those of earlier runs"
+        raise Obstacle(f"the task may have meant to read or extend the existing file, and did not get it; {advice}")
 
 
 def has_changed(target: Path, origin: Origin) -> bool:

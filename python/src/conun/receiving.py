@@ -5,7 +5,7 @@ import re
 from typing import Any
 
 from .decoding import Decoder, Reader
-from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
+from .errors import CannotTravel, ConunError, ResultDiffers, TaskFailed, UnreadableResult
 from .exceptions import Rebuilder, early_record
 from .limits import parsed
 from .remote.values import MARK
@@ -31,7 +31,8 @@ MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
     "Another one is sent along if it is pure Python, and is next to your script or in its requirements. "
     'For compiled packages, such as torch, run in containers: native=True, pool="NAME".',
-    "file": 'Name the folder that it reads with files="folder": it finds those files below /data. '
+    "file": 'Send them with files=. One folder arrives without its own name, so to open a path such as "prices/a.csv", '
+    'give the folder in which that path begins, such as files=".". '
     "With native=True, you can also pass a file as conun.File(path).",
     "writable": "Return what it would write.",
     "network": "Tasks have no network: fetch what they need locally, and pass it as input.",
@@ -65,6 +66,14 @@ def original_of(raised: Any, decoder: Decoder) -> Exception | None:
             case list(records):
                 return Rebuilder(decoder, records, cleaned).first()
     return None
+
+
+def with_local_errno(words: str, original: Exception | None) -> str:
+    """The sandbox numbers the errors of its system in another way, and `original` has this machine's number."""
+    number = vars(OSError)["errno"].__get__(original) if isinstance(original, OSError) else None
+    if type(number) is not int:
+        return words
+    return re.sub(r"(?m)^(\w+: \[Errno )\d+(?=\])", rf"\g<1>{number}", words, count=1)
 
 
 def sections_of(output: bytes) -> list[bytes]:
@@ -111,8 +120,9 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
                 failure.add_note(KEPT)
                 return failure, messages
             case None | list() as raised, str(words), str(printed):
-                failure = TaskFailed(index, as_text(words))
-                failure.original = original_of(raised, decoder)
+                original = original_of(raised, decoder)
+                failure = TaskFailed(index, with_local_errno(as_text(words), original))
+                failure.original = original
                 if re.search(r"(?m)^\w*MemoryError: ", words):
                     failure.add_note(f"It exceeded its {LIMITS['memoryLimit']}.")
                 if re.search(r"(?m)^FileNotFoundError: ", words):
@@ -131,6 +141,7 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
 
 def log_without(log: str, failure: TaskFailed) -> str:
     """What a failed task's log adds to its exception. The log ends with the traceback."""
+    log = with_local_errno(log, failure.original)
     return "" if log.strip() in str(failure) else log.replace(failure.args[1].strip(), "").strip()
 
 
@@ -152,6 +163,8 @@ def error_of(failure: dict[str, Any]) -> ConunError:
         case {"code": "PROGRAM_FAILED", "details": {"task": index, "log": log, "outcome": outcome}}:
             words = f"{log}\n{ended_with(outcome)}".lstrip() if outcome.startswith("trap") or not log else log
             error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; no budget was used.")
+        case {"code": "PROGRAM_FAILED", "details": {"difference": _}}:
+            error = ResultDiffers(as_text(f"{failure['message']}\n{failure['hint']}"))
         case {"code": "REQUIREMENTS_UNMET"}:
             error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} No budget was used."))
         case _:

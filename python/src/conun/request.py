@@ -62,3 +62,4 @@ MIN_CONFIDENCE = 0.5
 MAX_CONFIDENCE = 0.999999
 NEED_POOL = ["private", "native", "env"]
 NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "mount", "models", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip
+VERSION_HISTORY = r"\.(conun-kept|git|hg|svn|jj|bzr|sl|pijul|dvc|fslckout)|_darcs|_FOSSIL_"

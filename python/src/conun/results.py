@@ -53,12 +53,12 @@ class Results(Generic[Result]):
 
     @property
     def assurance(self) -> str | None:
-        """What those checks rule out, and how many drawn audits were answered. The option `confidence` raises it."""
+        """What those checks rule out, and how many drawn audits were answered."""
         return self._run.assurance
 
     @property
     def replaced(self) -> dict[int, Any]:
-        """By the input's index, the right result where the loop has given one that was found wrong since."""
+        """By the input's index, the right results that a loop lacks after `ResultReplaced`."""
         return self._run.replaced
 
     def indexed(self) -> "Results[tuple[int, Result]]":
@@ -84,7 +84,7 @@ class Results(Generic[Result]):
 
         Before a loop, it posts the job first. Within a loop, or from another thread, it ends the loop.
         """
-        if not self.job and not self._run.is_started and (command := self._run.start()):
+        if not self.job and not self._run.is_started and (command := self._run.start(may_post_early=False)):
             try:
                 for _ in self._run.posting(command):
                     command.wait()

@@ -35,6 +35,8 @@ class Choices:
     # Whether a task that fails in the sandbox on this machine is raised before the job is posted.
     stops_at: Callable[[TaskFailed], bool] | None = None
     allow_pickle: bool = False
+    # Whether it is safe to fork now, for a repetition of the local trial.
+    may_fork: Callable[[], bool] = lambda: True
 
 
 @dataclasses.dataclass(frozen=True)
@@ -57,25 +59,23 @@ class Cost:
         return Cost(int(event["spent"]), int(event["most"]) if "most" in event else None)
 
 
-def in_results(index: int, _: Any) -> str | None:
-    return f"take `results.replaced[{index}]`"
-
-
 class Run:
-    """on_replaced: gets the correction of a result that was given, and returns the advice for a warning, or None."""
+    """on_replaced: for an executor. It gets a given result's correction, and returns a warning's advice, or None."""
 
     def __init__(
         self,
         work: Parcel | Posted,
         choices: Choices,
         caller: Caller,
-        on_replaced: Callable[[int, Any], str | None] = in_results,
+        on_replaced: Callable[[int, Any], str | None] | None = None,
         origin_of: Callable[[int], Origin | None] | None = None,
     ) -> None:
         self._work, self._choices, self._caller, self._on_replaced = work, choices, caller, on_replaced
         self._display = choices.display
         self._arrivals = Arrivals(choices.ordered)
         self._trial: Trial | None = None
+        # Its repetition with another rounding, which begins only if a result differs.
+        self._repetition: Trial | None = None
         # The results of the command's own trial, until they are compared.
         self._tried: dict[int, Answer] | None = None
         # If the job is posted before that trial ends: the results that the comparison still needs.
@@ -99,8 +99,8 @@ class Run:
             self._decoder = Decoder({"__main__", *own_modules()}, {}, {"__main__"})
         else:
             self.total, self._decoder = len(work.inputs), work.decoder
-        sent, named = ((), set()) if isinstance(work, Posted) else (work.files, work.folders.texts)
-        self._files = WrittenFiles(sent, named, origin_of, self._display.note)
+        named = set() if isinstance(work, Posted) else work.folders.texts
+        self._files = WrittenFiles(named, origin_of, self._display.note)
         self._messenger = Messenger(self._decoder, caller)
         self.cost: Cost | None = None
         self.status = ""
@@ -126,8 +126,8 @@ class Run:
         """Whether the job ends with this run."""
         return isinstance(self._work, Parcel) and not self.is_detached
 
-    def start(self) -> Command | None:
-        """None where there is nothing to do."""
+    def start(self, may_post_early: bool = True) -> Command | None:
+        """None where there is nothing to do. may_post_early: False if this process will not wait for results."""
         if self.is_detached:
             raise ConunError(f'This job was detached: read its results with conun.attach("{self.job}").')
         if self._command:
@@ -138,17 +138,18 @@ class Run:
             raise ConunError("A task cannot start a map of its own.")
         if self.total and not self._is_stopped:
             self._files.begin(is_new_job=isinstance(self._work, Parcel))
-            self._command = Command(self._arguments)
+            self._command = Command(lambda folder: self._arguments(folder, may_post_early))
             if isinstance(self._work, Parcel) and self._choices.trial_seconds:
                 self._trial = Trial(self._work, self._choices.trial_seconds, self._command.wake)
             self._progress = self._display.begin(self.total)
         return self._command
 
-    def _arguments(self, folder: Path) -> list[str]:
+    def _arguments(self, folder: Path, may_post_early: bool) -> list[str]:
         choices = self._choices
         if isinstance(self._work, Posted):
             return ["get", self._work.job, "--early", self._files.flag, *choices.flags]
-        review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
+        waits = choices.trial_seconds and (self._caller.is_strict or not may_post_early)
+        review = "--review" if waits else "--post-early"
         is_reviewed = choices.trial_seconds or choices.stops_at
         has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
@@ -179,13 +180,15 @@ class Run:
         is_recording = self._is_trusted and not self.appends and self._arrivals.given == self.total
         if self._command and not self.is_detached and not self._is_complete and not is_recording:
             self._command.cancel()
-        if self._trial:
-            self._trial.stop()
+        for trial in filter(None, (self._trial, self._repetition)):
+            trial.stop()
 
     def detach(self) -> None:
         """Ends the command and leaves its job running. The job must be posted."""
         if not self.is_detached:
             self.is_detached = True
+            if self._tried is not None and not self._is_stopped:
+                self._display.note("the comparison run could not compare results: the job was detached first")
             if self._command:
                 self._command.interrupt()
         self.stop()
@@ -211,8 +214,8 @@ class Run:
             # Results that have arrived may descend from the forged segment, or be the disputed ones.
             if self._error and self._error.code in ("SEGMENT_FORGED", "RESULTS_UNVERIFIED"):
                 raise self.failure()
-            # The comparison ends before the first result, unless the command has failed.
-            is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
+            # The comparison ends before the first result, also if the command has failed after some.
+            is_comparing = self._tried is not None and not (is_over and len(self._arrivals) == 0)
             # `zip` never asks for more than the last one, which so waits for the last checks.
             is_last = self._arrivals.given == self.total - 1
             is_held = is_comparing or (is_last and not is_checked and not self._is_trusted)
@@ -233,14 +236,24 @@ class Run:
                     self._display.count_failure()
                     if self._choices.raises:
                         raise value
+                if is_last and self.replaced and not self._on_replaced:
+                    self.replaced[index] = value
+                    raise self._replacement()
                 yield index, value
             elif is_checked and not is_comparing and (self.appends or self._arrivals.given == self.total):
+                if self.replaced and not self._on_replaced:
+                    raise self._replacement()
                 return
             elif is_over and not is_comparing:
                 raise self.failure()
             elif is_over or not command.is_over:
                 self._display.show(self._progress, len(self._arrivals))
                 yield None
+
+    def _replacement(self) -> ResultReplaced:
+        """A list cannot take a value back, so a map that has given a wrong one must not end as a success."""
+        remedy = f'`results.replaced` has the right values by index, and conun.attach("{self.job}") gives all of them'
+        return ResultReplaced(f"The loop has given results that a later check found wrong: {remedy}.")
 
     def ending(self, command: Command) -> Iterator[None]:
         """Cancels what still runs; the command does that also where nobody waits for it."""
@@ -266,12 +279,20 @@ class Run:
             return
         if self._awaited:
             # A task may take hours, and there is nothing to compare it with if the local call did not end.
-            self._awaited &= trial.reports.keys()
-        if not self._awaited:
+            self._awaited &= set() if command.is_over else trial.reports.keys()
+        if self._awaited or (self._repetition and not self._repetition.is_over) or self._is_stopped:
+            return
+        try:
             self._review(trial, tried)
-            self._tried = None
-            if self._awaited is None:
-                command.post()
+        except ResultDiffers:
+            if self._repetition or not self._choices.may_fork():
+                raise
+            assert isinstance(self._work, Parcel)
+            self._repetition = Trial(self._work, self._choices.trial_seconds, command.wake, rounds_up=True)
+            return
+        self._tried = None
+        if self._awaited is None:
+            command.post()
 
     def _review(self, trial: Trial, tried: dict[int, Answer]) -> None:
         """Raises a certain difference, which keeps the job from being posted, or cancels it. Warns of any other."""
@@ -282,7 +303,8 @@ class Run:
         differences = []
         for index in sorted(tried.keys() & trial.reports.keys()):
             result, _ = answer_of(index, *tried[index], self._trial_decoder)
-            if difference := describe_difference(trial.reports[index], result, self._work):
+            repeated = self._repetition.reports.get(index) if self._repetition else None
+            if difference := describe_difference(trial.reports[index], result, self._work, repeated):
                 if obstacle := obstacle_in(trial.reports[index], self._work):
                     break
                 if difference.is_certain:
@@ -334,6 +356,8 @@ class Run:
                 case {"event": "attached", "imports": paths}:
                     self._decoder.importable.update(module_of(Path(path)) for path in paths)
                     self._trust(bool(event.get("pool") and event.get("ours")))
+                case {"event": "sent", "files": files}:
+                    self._files.sent = files
                 case {"event": "cost"}:
                     self.cost = Cost.of(event)
                 case {"event": "posted", "jobId": job}:
@@ -368,9 +392,9 @@ class Run:
         if self._trial:
             self._tried = tried
         # Without a result to compare, posting does not wait for the local trial.
-        awaited = set(range(TRIAL_INPUTS)).intersection(running or ())
-        if awaited or not tried or not self._trial:
-            self._awaited = awaited
+        missing = set(range(min(self.total, TRIAL_INPUTS))) - tried.keys()
+        if missing.intersection(running or ()) or not tried or not self._trial:
+            self._awaited = missing
             command.post()
 
     def _check_before_posting(self, tried: dict[int, Answer]) -> None:
@@ -396,6 +420,6 @@ class Run:
             self._tried[index] = outcome, output
         if self._arrivals.add(index, (outcome, output)) or has_other_files:
             self.replaced[index] = self._files.place(index, *answer_of(index, outcome, output, self._decoder))
-            if advice := self._on_replaced(index, self.replaced[index]):
+            if self._on_replaced and (advice := self._on_replaced(index, self.replaced[index])):
                 words = f"The result of input {index} in job {self.job} was wrong: {advice}."
                 warnings.warn(words, ResultReplaced, stacklevel=1)

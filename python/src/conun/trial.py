@@ -23,7 +23,8 @@ class Trial:
     # Whether this process is such a fork.
     is_child = False
 
-    def __init__(self, parcel: Parcel, seconds: float, on_end: Callable[[], None]) -> None:
+    def __init__(self, parcel: Parcel, seconds: float, on_end: Callable[[], None], rounds_up: bool = False) -> None:
+        """rounds_up: calls the function with another rounding of floats, to find out what depends on that."""
         self.reports: dict[int, Report] = {}
         # Why an input may have no report.
         self.obstacle = f"the function did not return within {seconds:g} s in this interpreter"
@@ -49,7 +50,7 @@ class Trial:
             return
         if self._child == 0:
             Trial.is_child = True
-            run_child(parcel, seconds, Path(self._scratch.name), self._file, running)
+            run_child(parcel, seconds, Path(self._scratch.name), self._file, running, rounds_up)
         os.close(running)
         threading.Thread(target=self._follow, args=[ended, seconds, on_end], daemon=True).start()
 

@@ -26,6 +26,8 @@ from .remote.seeding import read_seeds, seed_generators
 
 SHOWN_CHARACTERS = 400
 CLOCKS = "time", "time_ns", "monotonic", "perf_counter", "process_time"
+# FE_UPWARD of x86 and of ARM. The C library refuses the one that it does not know.
+UPWARD_MODES = 0x800, 0x400000
 
 
 @dataclasses.dataclass
@@ -54,7 +56,9 @@ def shown(value: object) -> str:
     return text if len(text) <= SHOWN_CHARACTERS else f"{text[:SHOWN_CHARACTERS]}..."
 
 
-def run_child(parcel: Parcel, seconds: float, scratch: Path, reports: IO[bytes], running: int) -> NoReturn:
+def run_child(
+    parcel: Parcel, seconds: float, scratch: Path, reports: IO[bytes], running: int, rounds_up: bool
+) -> NoReturn:
     """Never returns into the requester's script, and runs none of its exit handlers.
 
     reports: gets a line of JSON for each call, which is a `Report`, or else a text that says why there is none.
@@ -77,7 +81,8 @@ def run_child(parcel: Parcel, seconds: float, scratch: Path, reports: IO[bytes],
         for index, (function, call) in enumerate(seeded_calls(parcel)):
             report = observer.report = Report(index)
             try:
-                value = function(*call)
+                with rounding_up() if rounds_up else contextlib.nullcontext():
+                    value = function(*call)
             except BaseException as error:
                 report.error, report.shown = type(error).__name__, shown(error)
             observer.report = Report(index)
@@ -88,6 +93,21 @@ def run_child(parcel: Parcel, seconds: float, scratch: Path, reports: IO[bytes],
             write(vars(report))
     finally:
         os._exit(0)
+
+
+@contextlib.contextmanager
+def rounding_up() -> Iterator[None]:
+    """Changes the last bit of about every second operation of this thread."""
+    import ctypes
+
+    set_mode = getattr(ctypes.CDLL(None), "fesetround", lambda _: 1)
+    for mode in UPWARD_MODES:
+        if set_mode(mode) == 0:
+            break
+    try:
+        yield
+    finally:
+        set_mode(0)
 
 
 def seeded_calls(parcel: Parcel) -> Iterator[tuple[Any, Call]]:

@@ -36,8 +36,8 @@ def obstacle_in(report: Report, parcel: Parcel) -> str | None:
     return None
 
 
-def describe_difference(report: Report, result: Any, parcel: Parcel) -> Difference | None:
-    """result: what the task gave in the sandbox."""
+def describe_difference(report: Report, result: Any, parcel: Parcel, repeated: Report | None) -> Difference | None:
+    """result: what the task gave in the sandbox. repeated: the local call with another rounding, if known."""
     if isinstance(result, TaskFailed):
         there = re.sub(r'(?m)^  File ".*\n', "", result.args[1])
         if there.startswith(f"{report.error}:"):
@@ -61,7 +61,7 @@ def describe_difference(report: Report, result: Any, parcel: Parcel) -> Differen
         if found and is_reordered(report.outline, outlined):
             likely = ["the order of a set or of a folder's files; sort them"]
             return Difference(message(report, there, details, likely), is_certain=False)
-        certain = not parcel.files if report.error else is_certain(report, found, parcel)
+        certain = not parcel.files if report.error else is_certain(report, found, parcel, repeated)
     return Difference(message(report, there, details, list(causes(report, found, there, parcel))), certain)
 
 
@@ -90,5 +90,7 @@ def causes(report: Report, found: list[tuple[Any, Any]], there: str, parcel: Par
         yield "the function keeps state between calls, while each task starts afresh"
     if parcel.unverified:
         yield f"tasks import your modules afresh, without changes to {', '.join(parcel.unverified[:NAMED])}"
+    if any(isinstance(one, float) for one, _ in found):
+        yield "the function amplifies rounding errors, whose last bits differ between machines"
     version = f"{sys.version_info.major}.{sys.version_info.minor}"
     yield f"workers have other library settings, versions, clock or hash() than this Python {version}"

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from .errors import FilesNotPlaced, TaskFailed
-from .placing import Origin, Placer, Returned, is_cache
+from .placing import UNKNOWN, Origin, Placer, Returned, is_cache
 from .receiving import as_text
 from .remote.writing import ANEW, APPENDED, UNSEEN, UPDATED
 
@@ -33,16 +33,16 @@ def require_no_files(trial: dict[str, Any]) -> None:
 
 
 class WrittenFiles:
-    """For one run. sent: the paths of `files=`. named: the function's strings. origin_of: for an executor."""
+    """For one run. named: the function's strings. origin_of: for an executor."""
 
     def __init__(
         self,
-        sent: Collection[Path],
         named: Collection[str],
         origin_of: Callable[[int], Origin | None] | None,
         note: Callable[[str], None],
     ) -> None:
-        self._sent = [one.resolve() for one in sent]
+        # The local files that the command has sent for `files=`, by their paths below /data.
+        self.sent: dict[str, str] = {}
         self._named, self._origin_of, self._placer = named, origin_of, Placer(note)
         # By task: the field `files` of its result until that is placed, and then its origin for a correction.
         self._waiting: dict[int, dict[str, Any]] = {}
@@ -92,19 +92,22 @@ class WrittenFiles:
 
     def _manners(self, messages: list[Any], origin: Origin, is_correction: bool) -> Callable[[str], str]:
         manners: dict[str, Any] = {}
-        # A task that was stopped has not said how it wrote its files.
-        may_append = not messages
         for message in messages:
             match message:
-                case "written", _, dict(manners), bool(may_append):
+                case "written", _, dict(manners):
                     break
 
         def manner_of(name: str) -> str:
             manner = manners.get(name)
-            if manner in (None, UPDATED) and any(map((origin.folder / name).resolve().is_relative_to, self._sent)):
+            if manner in (None, UPDATED) and self._was_received(name, origin, was_found=manner == UPDATED):
                 return UPDATED
             if manner == APPENDED and not is_correction:
                 return APPENDED
-            return ANEW if manner == ANEW or (manner is None and not may_append) else UNSEEN
+            return UNKNOWN if manner is None else ANEW if manner == ANEW else UNSEEN
 
         return manner_of
+
+    def _was_received(self, name: str, origin: Origin, was_found: bool) -> bool:
+        """A task has the sent files in its working folder. Only some tasks also find them in `data`."""
+        source = self.sent.get(name) or (was_found and self.sent.get(name.removeprefix("data/")))
+        return isinstance(source, str) and Path(source).resolve() == (origin.folder / name).resolve()

@@ -40,7 +40,7 @@ from .session import Request, RequestFailed, Session, SessionEnded
 from .settings import ExecutorSettings
 from .stopped import sort_stopped
 from .task import Task, write_task
-from .undeclared import FOLDER, take_undeclared
+from .undeclared import FOLDER, RECEIVED, take_undeclared
 from .variables import withheld_variables
 
 
@@ -165,7 +165,8 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
 
     def _run_task(self, info: Any, task: Task, is_checked: bool) -> None:
         result = task.folder / "results" / RESULT
-        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", f"--compare-ignore=logs/*,{FOLDER}/*"]
+        ignored = f"logs/*,{FOLDER}/*,{RECEIVED}"
+        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", f"--compare-ignore={ignored}"]
 
         def on_posted(job_id: str) -> None:
             info.external_jobid = job_id

@@ -118,6 +118,8 @@ return_undeclared() {
       paths+=("$path")
     elif [ -L "$path" ]; then
       resolve_links "$path"
+    elif [ -n "${at_start[$path]-}" ]; then
+      printf '%s\0' "${path#/out/root}" >>/out/undeclared-received
     fi
   done
   in_batches rm -f --

@@ -138,7 +138,7 @@ def write_task(
         raise WorkflowError(f"The rules of group {job.name} run in one container, so they need the same environment.")
     steps = [step_of(one, f"{TASK}/step-{number}") for number, one in enumerate(jobs)]
     sent = files_to_send(jobs, steps, settings)
-    expected = expected_of(jobs, steps, sent)
+    expected = expected_of(jobs, steps)
     variables = task_variables(job.dag.workflow, settings.private)
     work = [["export", f"{name}={value}"] for name, value in variables.items()]
 

@@ -2,9 +2,10 @@
 const JUNK = /^(\.DS_Store|Thumbs\.db|desktop\.ini|\._.*|__pycache__|\.conun-results)$/i;
 
 /** In a work tree or a submodule, `.git` is a file. `.conun-kept` has the earlier versions of files that tasks replaced. */
-const VERSION_HISTORY = /^(\.(conun-kept|git|hg|svn|jj|bzr|sl|pijul|dvc|fslckout)|_darcs|_FOSSIL_)$/;
+export const VERSION_HISTORY = String.raw`\.(conun-kept|git|hg|svn|jj|bzr|sl|pijul|dvc|fslckout)|_darcs|_FOSSIL_`;
+const HISTORY_NAME = new RegExp(`^(${VERSION_HISTORY})$`);
 
-export const isVersionHistory = (name: string): boolean => VERSION_HISTORY.test(name);
+export const isVersionHistory = (name: string): boolean => HISTORY_NAME.test(name);
 
 /** Whether an entry of this name shows that its folder holds the results of a job. */
 export const isResultsMarker = (name: string): boolean => /^(\.conun-results|NOT-FINAL-[0-9a-f]{8}\.txt)$/.test(name);

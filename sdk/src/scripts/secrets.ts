@@ -1,5 +1,6 @@
 /** Recognizes files and values that probably hold secrets, and refuses to upload them. */
 import { failure } from "../errors/failure.ts";
+import { VERSION_HISTORY } from "./files.ts";
 
 /** How much of the start of a file is searched. */
 export const SCANNED_BYTES = 64 * 1024;
@@ -47,8 +48,8 @@ const SECRET_SETTING =
 
 /** Matched against a path with `/` between names. The path up to the end of the match is reported, so a folder counts once. */
 const BY_PATH: readonly PathRule[] = [
-  // git-annex keeps data files there, and links to them.
-  [/(^|\/)\.(git|hg|svn|jj|bzr)(?=\/(?!annex\/))/, "version history"],
+  // git-annex and DVC keep data files there, and link to them.
+  [new RegExp(`(^|/)(${VERSION_HISTORY})(?=/(?!annex/|cache/))`), "version history"],
   [/(^|\/)\.(ssh|gnupg|aws|azure|kube|password-store|config\/gcloud)(?=\/)/, "credentials folder"],
   [/(^|\/)\.env(\.[^/]+)?(?<!\.(example|sample|template|dist|defaults))$/i, "environment file", /\S/],
   [/(^|\/)(\.envrc|[^/]+(?<!example|sample|template)\.env)$/i, "environment file", SECRET_SETTING],
@@ -168,16 +169,4 @@ export class SecretScan {
   get found(): readonly LikelySecret[] {
     return [...this.#found].map(([path, kind]) => ({ path, kind })).sort((a, b) => (a.path < b.path ? -1 : 1));
   }
-
-  /** Names the files, never their content. Undefined if nothing was found. */
-  get warning(): string | undefined {
-    return this.#found.size === 0 ? undefined : `warning: possible secrets: ${listed(this.found)}.`;
-  }
-}
-
-/** The warning for files that are in memory, by their paths. */
-export function secretsWarning(files: Iterable<readonly [string, Uint8Array | string]>): string | undefined {
-  const scan = new SecretScan();
-  for (const [path, content] of files) scan.check(path, content);
-  return scan.warning;
 }

@@ -63,6 +63,10 @@ class Runner(Loader):
 
         return run, ()
 
+    def define(self, seed: bytes, calls: tuple[Sent, ...]) -> None:
+        for call in calls:
+            self._load_call(seed, *call)
+
     def _load_call(self, seed: bytes, context: Pieces, call: Pieces, streams: list[int | None]) -> Any:
         if context != self._context:
             self._enter(context)

@@ -74,6 +74,9 @@ class Stream(io.RawIOBase):
 
 
 class Printed(io.StringIO):
+    # Tells the sandbox that this is no part of the result, so that a function may print the date.
+    is_log = True
+
     def fileno(self) -> int:
         return 1
 

@@ -33,6 +33,7 @@ class InitializedRunner(Runner):
         super().__init__(common, None)
         self._initializer, self._seeds = initializer, read_seeds(io.BytesIO(seed))
         self._has_run = False
+        self._before: dict[restoring.Variable, Any] = {}
         self._error: BaseException | None = None
         # The global variables of its functions, with the names that they had when it returned.
         self._scopes: list[tuple[dict[str, Any], list[str]]] = []
@@ -53,10 +54,19 @@ class InitializedRunner(Runner):
             seed_generator(one, seeds[source] + b"initializer", stream)
         return super().load(seeds, calls)
 
-    def _initialize(self) -> None:
-        observer.has_variables = False
+    def define(self, seed: bytes, calls: tuple[Sent, ...]) -> None:
+        self._load_initializer()
+        for stream, one in enumerate(self._generators):
+            seed_generator(one, seed + b"initializer", stream)
+        super().define(seed, calls)
+
+    def _load_initializer(self) -> None:
         self._enter(self._initializer)
         self._objects = self._memo()
+
+    def _initialize(self) -> None:
+        observer.has_variables = False
+        self._load_initializer()
         function, arguments = self._roots
         self._sent_generators = set(map(id, self._generators))
         seed_generators(self._seeds, self._generators)

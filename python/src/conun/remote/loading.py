@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import IO, Any
 
 from .script_names import note_definition
-from .seeding import NO_SEED, SEED_BYTES, Seeds, read_seeds, seed_generators
+from .seeding import NO_SEED, OWN, SEED_BYTES, Seeds, read_seeds, seed_generator, seed_generators
 
 FUNCTION = "conun-function.pickle"
 # The program's excerpt of cloudpickle. Under its own name, it would hide the installed package.
@@ -56,6 +56,10 @@ class Loader(abc.ABC):
     @abc.abstractmethod
     def load(self, seeds: Seeds, calls: tuple[Any, ...]) -> tuple[Any, tuple[Any, ...]]: ...
 
+    @abc.abstractmethod
+    def define(self, seed: bytes, calls: tuple[Any, ...]) -> None:
+        """Makes the functions and classes of these calls, and runs none."""
+
 
 def preload(script: str) -> None:
     """Loads the function's file for all later tasks. After a failure, each task tries again and reports the error."""
@@ -85,6 +89,17 @@ def load_arguments(common: Common, seeds: Seeds, file: IO[bytes]) -> tuple[Any, 
         return function.load(seeds, arguments)
     seed_generators(seeds, generators)
     return function, arguments
+
+
+def load_definitions(script: str, file: IO[bytes], process: str) -> None:
+    """For a new interpreter that a task has started. It keeps its global generators. file: the task's input."""
+    seed = read_seeds(file)[OWN] + process.encode()
+    function, shared, generators = _preloaded or load_file(script) or load_common(file)
+    arguments = Unpickler(file, shared.__getitem__).load()
+    if isinstance(function, Loader):
+        function.define(seed, arguments)
+    for stream, one in enumerate(generators):
+        seed_generator(one, seed, stream)
 
 
 def load_file(script: str) -> Common | None:

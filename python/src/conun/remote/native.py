@@ -5,17 +5,20 @@ import functools
 import importlib
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from typing import Any
 
 from . import task
 from .capturing import messages, show_all_live
 from .descriptors import Descriptors, flush
 from .journal import Journal
-from .loading import preload
-from .script_names import prefer_fork
+from .loading import load_definitions, preload
+from .script_names import find_definition, prefer_fork
 from .writing import writes
 
 ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
+# Names the task's standard input, which is a file, for the processes that it starts.
+INPUT_VARIABLE = "CONUN_TASK_INPUT"
 # A task that is its child runs in a fork.
 _setup_process = os.getpid()
 
@@ -56,6 +59,7 @@ def main(script: str) -> None:
     """A kept process calls it for each task."""
     show_all_live()
     prefer_fork()
+    os.environ[INPUT_VARIABLE] = f"/proc/{os.getpid()}/fd/0"
     if notice := os.environ.get("CONUN_NOT_REUSED"):
         messages.add("notice", notice)
     try:
@@ -66,6 +70,21 @@ def main(script: str) -> None:
         if not ending.code and os.getppid() == _setup_process and not has_files() and not has_children():
             os._exit(0)
         raise
+
+
+def definitions_in_child(script: str) -> Callable[[str], Any]:
+    """The `__getattr__` of `__main__` in a process that `spawn` or `forkserver` has started."""
+    is_loaded = False
+
+    def find(name: str) -> Any:
+        nonlocal is_loaded
+        if not is_loaded and not name.startswith("__"):
+            is_loaded = True
+            with open(os.environ[INPUT_VARIABLE], "rb") as file:
+                load_definitions(script, file, sys.modules["multiprocessing"].current_process().name)
+        return find_definition(name)
+
+    return find
 
 
 def has_files() -> bool:

@@ -3,9 +3,6 @@
 import sys
 from typing import Any
 
-# Processes that begin in these ways lack the definitions, and a pool would replace them without end.
-STARTING_AFRESH = "multiprocessing.popen_spawn_posix", "multiprocessing.popen_forkserver"
-
 _definitions: dict[str, Any] = {}
 
 
@@ -17,7 +14,7 @@ def note_definition(value: Any) -> Any:
 
 
 def find_definition(name: str) -> Any:
-    if name not in _definitions or any(one in sys.modules for one in STARTING_AFRESH):
+    if name not in _definitions:
         raise AttributeError(f"module '__main__' has no attribute {name!r}")
     return _definitions[name]
 

@@ -1,6 +1,7 @@
 """Writes a result as JSON: what that lacks is a list of a kind and its parts. See docs/design/python-results.md."""
 
 import binascii
+import time
 from typing import Any
 
 from .parts import TIMINGS, BaseEncoder, Deferred, Unchecked
@@ -8,6 +9,8 @@ from .parts import TIMINGS, BaseEncoder, Deferred, Unchecked
 MARK = "conun-result"
 # Longer bytes, and so all arrays, are written after the JSON.
 INLINE_BYTES = 48
+# The subclass of float that time.time() gives in the sandbox.
+CLOCK_READING = getattr(time.time, "kind", None)
 
 
 class Encoder(BaseEncoder):
@@ -22,6 +25,8 @@ class Encoder(BaseEncoder):
             return value
         if kind is int:
             return value if value.bit_length() <= 64 else ["int", hex(value)]
+        if kind is CLOCK_READING:
+            return float(value)
         if id(value) in self.seen:
             return self._reference(value)
         head, body = self._split(value)

@@ -36,7 +36,6 @@ class Writes:
         self._manners: dict[str, str] = {}
         # The missing files that the task has tried to read.
         self._sought: set[str] = set()
-        self._may_append = False
         self._stand_ins: list[str] = []
         self._home: str | None = None
         self._own: set[str] = set()
@@ -54,8 +53,6 @@ class Writes:
             "os.mkdir": self._makes_folder,
             "os.listdir": self._lists,
             "os.scandir": self._lists,
-            "os.system": self._starts,
-            "subprocess.Popen": self._starts,
         }
 
         def hook(event: str, arguments: tuple[Any, ...]) -> None:
@@ -85,9 +82,9 @@ class Writes:
             with contextlib.suppress(OSError):
                 os.rmdir(path)
         manners = {name: one for name, one in self._manners.items() if os.path.isfile(f"{self._folder}{name}")}
-        if manners or self._may_append:
-            capturing.messages.add("written", "", manners, self._may_append)
-        self._stand_ins, self._sought, self._may_append = [], set(), False
+        if manners:
+            capturing.messages.add("written", "", manners)
+        self._stand_ins, self._sought = [], set()
 
     def _name_of(self, path: Any) -> str | None:
         """None outside the working folder."""
@@ -138,6 +135,7 @@ class Writes:
     def _replaces(self, name: str) -> None:
         if self._manners.get(name) in (APPENDED, UNSEEN) and name not in self._sought:
             self._manners[name] = ANEW
+        self._manners.setdefault(name, UPDATED)
 
     def _removes(self, path: Any, *_: Any) -> None:
         if (name := self._name_of(path)) and not os.path.lexists(path):
@@ -187,9 +185,6 @@ class Writes:
     def _lists(self, path: Any) -> None:
         if self._stand_ins and self._name_of(path or ".") and os.path.exists(f"{os.fsdecode(path or '.')}/{MARKER}"):
             raise FileNotFoundError(errno.ENOENT, "The files of this folder were not sent", path)
-
-    def _starts(self, *command: Any) -> None:
-        self._may_append |= any(sign in str(command[:2]) for sign in (">>", "tee -a"))
 
 
 def is_called_by(own: set[str]) -> bool:

@@ -62,6 +62,7 @@ export async function listFiles(options: FilesOptions & Following, maxBytes: num
   );
   if (functionFile !== undefined)
     requireNoSecretValue(await startOf(functionFile, SEARCHED_CODE_BYTES), options, () => "The function");
+  options.onSent?.(files);
   return { files, folders: [...walk.folders] };
 }
 

@@ -12,6 +12,8 @@ export interface FilesOptions extends UploadOptions {
   readonly files?: string | readonly string[] | undefined;
   /** @internal The pickled function of the Python client. It is sent besides `files`, and counts as an input's value. */
   readonly functionFile?: string | undefined;
+  /** @internal Called with every file that is sent. */
+  readonly onSent?: ((files: readonly SentPlace[]) => void) | undefined;
 }
 
 export interface SentPlace {
