@@ -60,7 +60,7 @@ export const EXAMPLES = [
   "pay deposit 20",
   'pay till open --name "Corner Shop"',
   "pay till charge 3.5 Tea",
-  "pay hub --fee 0.5",
+  "pay hub --fee 0.5 --merchant 0x70997970C51812dc3A010C7d01b50e0d17dc79C8",
   "pay shop shop.toml --example",
   "pay list send payouts.csv --key 2027-01",
   "pay fetch https://shop.example.org/article --max 0.5",

@@ -267,6 +267,12 @@ export function createProgram(
       whole(1, 4096),
     )
     .option("--containers", "put the workers into account 0's pool `lab`, and let them run its containers with Podman")
+    .option(
+      "--min-window <seconds>",
+      "shortest challenge window; below 5, results are final within seconds, which suits tests",
+      whole(1, 3600),
+      5,
+    )
     .option("--port <n>", "port of the chain", whole(0, 65535), 8545)
     .option("--storage-port <n>", "HTTP port of the storage service", whole(0, 65535), 8550)
     .option("--app-port <n>", "port of the web app (default: 8555, or a free port if that is taken)", whole(0, 65535))

@@ -9,7 +9,7 @@ describe("a map that only a liar works for", function () {
   const { start, map, files, jobIn, network } = onNetwork(0, 1);
   const SLOW = ["--window", "3600", "--batch-size", "20", "--early"];
 
-  it("its files are right, no coin is spent where that is forbidden, and the command that is named refutes all", async () => {
+  it("its files are right, no coin is spent where that is forbidden, and audit-job refutes all", async () => {
     const { code, stdout, stderr } = await endOf(map("thrifty", ...SLOW, "--max-coins", "0"));
     expect(code, stderr).to.equal(0);
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: true });
@@ -20,9 +20,8 @@ describe("a map that only a liar works for", function () {
     expect((await job.state()).timeline.map(({ name }) => name)).not.to.include("ResultContested");
     const replayed = await endOf(start("job", "explain", job.id, "0", "--replay", "--output", "json"));
     expect(JSON.parse(replayed.stdout).replay.matches, replayed.stderr).to.equal(false);
-    const named =
-      /will be paid unless challenged.* (audit-job 0x\w+ --worker 0x\w+ --challenge)/.exec(stderr)?.[1] ?? "";
-    const audit = await endOf(start(...named.split(" "), "--yes"));
+    expect(stderr).to.match(/will be paid unless challenged.*--max-coins/);
+    const audit = await endOf(start("audit-job", job.id, "--worker", network().forgers[0], "--challenge", "--yes"));
     expect(audit.code, audit.stderr).to.equal(0);
     expect(audit.stdout.match(/wrong, and refuted/g)).to.have.length(2);
 

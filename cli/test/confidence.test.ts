@@ -1,11 +1,13 @@
 // `--confidence` from the plan to the summary, on a simulated network.
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
-import { Market, STAKE } from "../../test/lib/market.ts";
+import { Market, STAKE, whenEvents } from "../../test/lib/market.ts";
 import { start } from "../../test/lib/process.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
+import { inputOf } from "../../test/lib/simulation/waiting-program.ts";
+import type { WorkerProcess } from "../../test/lib/worker.ts";
 import { jobCommands, PRIMES } from "./lib/job-commands.ts";
 
 useSimulation();
@@ -16,6 +18,7 @@ const CHECKS = 22;
 describe("a job with a confidence", function () {
   this.timeout(120_000);
   let market: Market;
+  let ada: WorkerProcess;
   const path = (...parts) => join(market.folder, ...parts);
   const commandIn =
     (data: string) =>
@@ -31,7 +34,7 @@ describe("a job with a confidence", function () {
 
   before(async () => {
     market = await Market.open({}, {}, { blockSeconds: 1 });
-    await market.staff({ name: "ada", proofs: STAKE });
+    [ada] = await market.staff({ name: "ada", proofs: STAKE });
     const { node, storage, deployment } = market;
     const network = { name: "local", rpc: [node.url], storage: [storage.url], deployment };
     for (const data of ["data", "other"]) await saveNetwork(network, { path: path(data, "local-network.json") });
@@ -59,18 +62,16 @@ describe("a job with a confidence", function () {
 
   it("is planned with its cost, and checked with it by a machine that has no record of the job", async () => {
     const { value, stderr } = await json(...(await map("--confidence", "0.9", "--no-wait", "--key", "sure")));
-    expect(stderr).to.match(
-      new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker.* none of the budget`),
-    );
+    expect(stderr).to.match(new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker, at no cost`));
     const { stdout } = await commandIn("other")("job", "get", value.jobId, "--out", path("sure"), "--early");
     expect(stdout).to.match(new RegExp(`assurance +${REACHED} (No audit was drawn|Audits: 0 of \\d+ answered)`));
     const raised = await command(...(await map("--confidence", "0.99", "--no-wait", "--key", "sure")));
     expect(raised.stderr).to.match(/KEY_REUSED.*not posted with a confidence of 0.99/);
   });
 
-  it("says what the default checks rule out, and can be given afterwards", async () => {
+  it("is 0.99 by default, and can be changed afterwards", async () => {
     const { value } = await json(...(await map("--out", path("plain"), "--early")));
-    expect(value.assurance).to.include({ confidence: 0.95, isTargeted: false });
+    expect(value.assurance).to.include({ confidence: 0.99, isTargeted: true });
     expect(value.audits).to.include({ answered: 0 });
     const get = (...options) => json("job", "get", value.jobId, "--out", path("plain"), "--early", ...options);
     expect((await get("--confidence", "0.9")).value.assurance).to.include({ message: REACHED });
@@ -96,5 +97,50 @@ describe("a job with a confidence", function () {
     const { code, stderr } = await command("pipeline", "run", path("steps.toml"), "--yes", "--out", path("steps"));
     expect(code, stderr).to.equal(0);
     expect(stderr).to.include(`recomputes ${CHECKS} or more`).and.include(`step 1: ${REACHED}`);
+  });
+
+  it("has a second owner repeat slow tasks, unless the checks are to be local", async () => {
+    const [bob] = await market.staff({ name: "bob", proofs: STAKE });
+    const slow = await lines(...Array.from({ length: 24 }, (_, task) => inputOf(`slow-${task}`, 1_000)));
+    const command = ["job", "map", PRIMES, "--lines", slow, "--yes", "--early"];
+    const { value, stderr } = await json(...command, "--out", path("audited"));
+    const local = await json(...command, "--out", path("local"), "--confidence", "0.99");
+    await bob.stop();
+    expect(stderr).to.include("a second worker repeats every task");
+    expect(value.assurance.message).to.equal("Every result was checked.");
+    expect(value.checked.recomputed).to.be.below(12);
+    expect(local.stderr).to.include("this machine recomputes every task");
+    expect(local.value.checked.recomputed).to.equal(24);
+  });
+
+  describe("by default, beside a worker that forges a tenth of its results", () => {
+    // The forger gets every task, and has too few of them for any to escape a check.
+    const limits = Array.from({ length: 40 }, (_, task) => 2 + task);
+    const isPrime = (n) => limits.every((divisor) => divisor >= n || n % divisor !== 0);
+    const primes = limits.map((limit) => `${limits.filter((n) => n <= limit && isPrime(n)).length}\n`);
+    const post = async (...options) =>
+      json("job", "map", PRIMES, "--lines", await lines(...limits), "--yes", ...options);
+    const files = (out) =>
+      Promise.all(limits.map((_, task) => readFile(path(out, `${`${task}`.padStart(2, "0")}.out`), "utf8")));
+
+    before(async () => {
+      await ada.stop();
+      await market.staff({ name: "mallory", proofs: STAKE, fault: "forges-a-tenth" });
+    });
+
+    it("ends entirely right if it is fetched after its results are final", async () => {
+      const { jobId } = (await post("--no-wait")).value;
+      const job = await (await market.requester(1n)).attach(jobId);
+      await whenEvents(job, "BatchSettled", Math.ceil(limits.length / job.spec.batchSize), market);
+      const { stderr } = await json("job", "get", jobId, "--out", path("away"));
+      expect(stderr).to.include("returned wrong results");
+      expect(await files("away")).to.deep.equal(primes);
+    });
+
+    it("ends entirely right if its requester waits", async () => {
+      const { stderr } = await post("--out", path("waiting"), "--early");
+      expect(stderr).to.include("returned wrong results");
+      expect(await files("waiting")).to.deep.equal(primes);
+    });
   });
 });

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
+import { TEST_DEV } from "../../test/lib/dev-network.ts";
 import { start } from "../../test/lib/process.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 import { jobCommands } from "./lib/job-commands.ts";
@@ -11,7 +12,7 @@ describe("dev --forgers", function () {
   const { json, map } = jobCommands(command, path);
 
   it("has a forger whose results are found wrong and refuted, step by step", async () => {
-    const args = ["dev", "--port", "0", "--storage-port", "0", "--workers", "0", "--forgers", "1", "--output", "json"];
+    const args = [...TEST_DEV, "--workers", "0", "--forgers", "1", "--output", "json"];
     const dev = start("cli/src/main.ts", args, { name: "dev", folder: path(), env: env() });
     try {
       const [forger] = JSON.parse(await dev.line()).forgers;

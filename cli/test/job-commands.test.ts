@@ -113,8 +113,7 @@ describe("the options of job commands", function () {
 
   it("by votes, where they are asked for, workers have to agree", async () => {
     // Three are asked, and two work here: the third one is waited for.
-    const { value, stderr } = await map("--votes", "--replicas", "2", "--out", path("voted"));
-    expect(stderr).to.match(/warning: .*colluding majority.*trust-model\.md[\s\S]*job 0x/);
+    const { value } = await map("--votes", "--out", path("voted"));
     expect(value).to.include({ ok: true, written: 2, missing: 0 });
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/verified by +2 equal results of 3 workers/);

@@ -9,6 +9,7 @@ import { Conun } from "@conun/sdk/node";
 import { getHubInfo, tokenContract } from "@conun/sdk/pay";
 import { expect } from "chai";
 import { scriptOf } from "../../test/lib/command.ts";
+import { TEST_DEV } from "../../test/lib/dev-network.ts";
 import { mixer, picky } from "../../test/lib/programs.ts";
 import { conun, type Ended } from "./lib/cli.ts";
 import { jobCommands, NOBODY_TAKES, PRIMES } from "./lib/job-commands.ts";
@@ -36,8 +37,7 @@ describe("job commands on a local network", function () {
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), "conun-cli-local-"));
     await mkdir(path("tmp"));
-    const ports = ["--port", "0", "--storage-port", "0"];
-    dev = start("dev", ...ports, "--workers", "2", "--fund", FUNDED[0], "--fund", FUNDED[1], "--output", "json");
+    dev = start(...TEST_DEV, "--workers", "2", "--fund", FUNDED[0], "--fund", FUNDED[1], "--output", "json");
     const [line] = (await once(createInterface({ input: dev.stdout as NodeJS.ReadableStream }), "line")) as [string];
     network = JSON.parse(line);
   });

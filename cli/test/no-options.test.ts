@@ -113,6 +113,7 @@ describe("work that is given no option", function () {
     expect(stopped.stderr).to.match(
       /Nothing was posted: task 1 would give another result.*Pass the date as an argument/s,
     );
+    expect(stopped.stderr.match(/uses today's date/g)).to.have.length(1);
     const posted = await command(...map, "--out", path("ages"), "--allow-failures");
     expect(posted.stdout).to.match(/task 1.*exit code 77001.*today's date.*Pass the date as an argument/);
     expect(await text("ages", "0.out")).to.equal("0\n");

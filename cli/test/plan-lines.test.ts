@@ -3,7 +3,7 @@ import { Names } from "@conun/sdk/internal/status";
 import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
-import { poolPlan } from "../src/commands/job/plan/pool-plan.ts";
+import { checksText, poolPlan } from "../src/commands/job/plan/pool-plan.ts";
 import { describeNoCheckpoints, describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { describeShortfall } from "../src/commands/job/track/short.ts";
 import { aboutCon } from "../src/output/money.ts";
@@ -36,12 +36,45 @@ describe("the plan before a job", () => {
     );
   });
 
+  it("says who computes the checks of a confidence, and what they cost", () => {
+    const checks = (changes: object, check?: number) => {
+      const spec = { ...SPEC, taskFee: 0n, bond: con("10"), auditRate: 0, ...changes };
+      return lines({ spec, confidence: 0.99, check }).find((line) => line.startsWith("checks"));
+    };
+    expect(checks({})).to.match(/this machine recomputes every task \(about 6 s on one thread\)$/);
+    expect(checks({ taskCount: 1000n })).to.match(/44 or more results of each worker .* or buys checks/);
+    expect(checks({ auditRate: 1_000_000 })).to.match(/repeats every task, which is half of the cost/);
+    expect(checks({ auditRate: 162_000 })).to.match(/repeats 16 % of the tasks/);
+    expect(checks({}, 0)).to.equal(undefined);
+  });
+
   it("gives a lab the time limit of unmeasured tasks, without the sentence about paying", () => {
     const limits = { steps: 90_000n, pages: 16n, outputBytes: 1024n };
     const spec = { ...SPEC, programId: `0x${"1".repeat(64)}`, extension: encodeExtension({ pool: 1 }), limits };
     const plan = { spec, expected: 1n, guarantee: { kind: "pool" }, unknown: "You pay.", stepsPerSecond: 1000 };
     const names = new Names({ closed: true, pool: { id: 1, name: "lab" }, machines: [], formerMachines: [] });
     expect(poolPlan(plan, names, 1n, PRICE.rates, ENGLISH)).to.match(/your quota\n +Each task may run for 90 s\.\n/);
+  });
+
+  it("promises a lab's job only the spot checks that it can get", () => {
+    const checks = (tasks: number, owners: string[], isDeterministic: boolean, trusted = true, check?: number) => {
+      const machines = owners.map((owner) => ({ owner }));
+      const names = new Names({ closed: true, trusted, pool: { id: 1 }, machines, formerMachines: [] });
+      const extension = encodeExtension({ pool: isDeterministic ? 0 : 1 });
+      const resolver = isDeterministic ? SPEC.resolver : NOBODY;
+      const spec = { ...SPEC, maxReplicas: 1, taskCount: BigInt(tasks), extension, resolver };
+      return checksText({ spec, check, isDeterministic }, names);
+    };
+    const alone = "results are not checked until the lab has a second machine";
+    expect(checks(100, ["a"], false)).to.equal(alone);
+    expect(checks(100, ["a"], false, false)).to.equal(alone);
+    for (const isDeterministic of [false, true]) {
+      const owners = isDeterministic ? ["a"] : ["a", "b"];
+      expect(checks(49, owners, isDeterministic)).to.equal("a job of fewer than 50 tasks gets no spot checks");
+      expect(checks(50, owners, isDeterministic)).to.match(/^up to one result in 50 is spot-checked/);
+      expect(checks(3, owners, isDeterministic, true, 0.5)).to.equal("results are spot-checked");
+      expect(checks(3, owners, isDeterministic, false)).to.equal("results are spot-checked");
+    }
   });
 
   it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {
@@ -69,6 +102,8 @@ describe("the plan before a job", () => {
       "budget   at most 2 CON; the unspent part is refunded",
       "results  spot-checked and open to fraud proofs; final 39 s after they arrive",
     ]);
+    const staying = { spec, measured: MEASURED, expected: 0n, isChallenging: true };
+    expect(shortPlan(staying, con("2"), PRICE.rates, ENGLISH)).to.include("spot-checked, and challenged if wrong;");
     const [tasks, cost, budget, results] = short({ ...MEASURED, seconds: 2.9, cut: true, trial: {} });
     expect(tasks).to.equal("tasks    12; a task takes at least 2 s (measuring continues)");
     expect(cost).to.equal(

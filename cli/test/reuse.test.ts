@@ -196,6 +196,14 @@ describe("the record of a results folder", () => {
     expect(await text("earlier-1/index.csv")).to.include("0.out,,replaced: exit code 1,0x1");
   });
 
+  it("quotes an earlier input in which a spreadsheet that splits at semicolons would find a formula", async () => {
+    const writer = await open(stateOf("0.out"));
+    writer.rowOf = async () => "a;=1+1";
+    await writer.write(result(0, "first"));
+    await writer.remove(0);
+    expect(await text("earlier-1/index.csv")).to.include('\n0.out,"a;=1+1",');
+  });
+
   it("is not needed to keep edited results, logs and indexes", async () => {
     const write = async (log) => {
       const writer = await folder().openWriter(2, ["a", "b"]);

@@ -31,7 +31,7 @@ const PAGE = `
     const program = Uint8Array.from(atob(PROGRAM), (letter) => letter.charCodeAt(0));
     const conun = await Conun.connect({ rpc: [RPC], deployment: DEPLOYMENT, signer: wallet, storage: STORAGE, pollingMs: 50 });
     const estimate = await conun.estimate(program, INPUTS);
-    const job = await conun.map(program, INPUTS, { budget: con("5"), batchSize: 2, resolver: "votes" });
+    const job = await conun.map(program, INPUTS, { budget: con("5"), batchSize: 2, resolver: "votes", replicas: 1 });
     const outputs = [];
     const reading = (async () => {
       for await (const result of job.results()) outputs[result.index] = result.text().trim();

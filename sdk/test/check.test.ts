@@ -70,7 +70,7 @@ describe("results are checked as they come", function () {
       }
     });
 
-    it("each wrong batch is reported once, and of the honest no more than three tasks are computed", async () => {
+    it("each wrong batch is reported once, and no task is computed twice", async () => {
       const told: (readonly WrongResult[])[] = [];
       const ran: number[] = [];
       const here = localRun();
@@ -83,7 +83,7 @@ describe("results are checked as they come", function () {
       const said = all.map(({ batch, owner, isContestable }) => [batch, owner, isContestable]);
       expect(said).to.deep.equal([1n, 3n].map((batch) => [batch, workers[2].owner.address, false]));
       expect(all[1]?.tasks).to.deep.equal([30, 31, 32, 33, 34, 35, 36, 37, 38, 39]);
-      expect(ran.length).to.be.within(22, 23);
+      expect(ran.toSorted((a, b) => a - b)).to.deep.equal([...Array(40).keys()]);
     });
 
     it("unchecked, they are what the chain has accepted", async () => {

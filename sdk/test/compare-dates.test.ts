@@ -9,7 +9,7 @@ const mask = clockMask({ from: Date.parse("2027-12-31T23:30Z"), until: Date.pars
 async function differences(a, b, tolerance = 1e-4) {
   const [one, other] = [{ output: await outputWith(...a) }, { output: await outputWith(...b) }];
   const found = await Array.fromAsync(compareResults(one, other, tolerance, "", undefined, mask));
-  return found.map(([path, finding]) => `${path}: ${finding}`);
+  return found.map(([path, finding]) => `${path}: ${finding.values ? "rounding" : finding}`);
 }
 
 describe("dates and times in the outputs of two runs", () => {
@@ -61,6 +61,78 @@ describe("dates and times in the outputs of two runs", () => {
     expect(await differences(first, saved(["23-41", "a"], ["23-42", "b"]))).to.eql([]);
     expect(await differences(first, saved(["23-41", "b"], ["23-42", "a"]))).to.have.length(2);
     expect(await differences(saved(["23-50", "a"]), first)).to.eql(["2027-12-31_23-41.txt: missing"]);
+  });
+
+  it("may differ in tqdm's bars, whose labels and final positions must agree", async () => {
+    const fast = [
+      "\rEpoch 0:   0%|          | 0/6 [00:00<?, ?it/s]",
+      "\rEpoch 0:   0%|          | 0/6 [00:00<?, ?it/s, loss=0.5]",
+      "\rEpoch 0:  83%|########3 | 5/6 [00:00<00:00, 46.78it/s, loss=0.5]",
+      "\rEpoch 0: 100%|##########| 6/6 [00:00<00:00, 45.82it/s, loss=0.5]\n",
+      "\r0it [00:00, ?it/s]",
+      "\r5it [00:00, 47.16it/s]",
+      "\r6it [00:00, 47.46it/s]\n",
+      "\r  0%|          | 0/6 [00:00<?, ?batch/s]",
+      "\r 83%|########3 | 5/6 [00:00<00:00, 49.69batch/s]",
+      "\r100%|##########| 6/6 [00:00<00:00, 49.53batch/s]\n",
+    ].join("");
+    const slow = [
+      "\rEpoch 0:   0%|          | 0/6 [00:00<?, ?it/s]",
+      "\rEpoch 0:  33%|###3      | 2/6 [00:00<00:00, 13.67it/s]",
+      "\rEpoch 0:  33%|###3      | 2/6 [00:00<00:00, 13.67it/s, loss=0.5]",
+      "\rEpoch 0:  67%|######6   | 4/6 [00:00<00:00, 13.99it/s, loss=0.5]",
+      "\rEpoch 0: 100%|##########| 6/6 [00:00<00:00, 14.02it/s, loss=0.5]",
+      "\rEpoch 0: 100%|##########| 6/6 [00:00<00:00, 13.97it/s, loss=0.5]\n",
+      "\r0it [00:00, ?it/s]",
+      "\r2it [00:00, 13.83it/s]",
+      "\r4it [00:00, 14.07it/s]",
+      "\r6it [00:00, 14.15it/s]",
+      "\r6it [00:00, 14.09it/s]\n",
+      "\r  0%|          | 0/6 [00:00<?, ?batch/s]",
+      "\r 33%|###3      | 2/6 [00:00<00:00, 14.19batch/s]",
+      "\r 67%|######6   | 4/6 [00:00<00:00, 14.21batch/s]",
+      "\r100%|##########| 6/6 [00:00<00:00, 14.20batch/s]",
+      "\r100%|##########| 6/6 [00:00<00:00, 14.19batch/s]\n",
+    ].join("");
+    expect(await differences([fast, {}], [slow, {}])).to.eql([]);
+    for (const [right, forged] of [
+      ["loss=0.5", "loss=0.9"],
+      ["Epoch 0:  33", "Epoch 1:  33"],
+      ["6it [00:00, 14.09", "7it [00:00, 14.09"],
+      ["6/6 [00:00<00:00, 14.19", "5/6 [00:00<00:00, 14.19"],
+      ["\r2it", "\raccuracy 0.99\r2it"],
+    ]) {
+      expect(await differences([fast, {}], [slow.replace(right, forged), {}]), forged).to.have.length(1);
+    }
+  });
+
+  it("may differ in Keras' lines, but a duration elsewhere may be a result", async () => {
+    for (const [a, b, count] of [
+      ["60/60 - 1s - 12ms/step - loss: 0.25", "60/60 - 0s - 950us/step - loss: 0.25", 0],
+      ["1/1 ━━ \x1b[1m0s\x1b[0m 31ms/step", "1/1 ━━ \x1b[1m2s\x1b[0m 2s/step", 0],
+      ["60/60 - 1s - 12ms/step - loss: 0.25", "60/60 - 2s - 31ms/step - loss: 0.75", 1],
+      ["braking took 1.23 s", "braking took 1.87 s", 1],
+      ["latency 12ms/step", "latency 31ms/step", 1],
+    ]) {
+      expect(await differences([a, {}], [b, {}]), a).to.have.length(count);
+    }
+  });
+
+  it("may differ in TensorBoard's files, whose scalars must agree", async () => {
+    // tensorboardX wrote a loss of 0.25 at step 1; later 0.250001, 0.75 and step 2; and 0.25 in 2018.
+    const [first, rounded, ...wrong] = [
+      "GAAAAAAAAACjf0siCQAA0CAHRttBGg1icmFpbi5FdmVudDoyw3v3PRoAAAAAAAAAEpvYLQkAABAhB0bbQRABKg0KCwoEbG9zcxUAAIA+M0r+WA==",
+      "GAAAAAAAAACjf0siCQAA4KQIRttBGg1icmFpbi5FdmVudDoy5HRi+xoAAAAAAAAAEpvYLQkAACClCEbbQRABKg0KCwoEbG9zcxUiAIA+8kuYnw==",
+      "GAAAAAAAAACjf0siCQAA4KQIRttBGg1icmFpbi5FdmVudDoy5HRi+xoAAAAAAAAAEpvYLQkAACClCEbbQRABKg0KCwoEbG9zcxUAAEA/uUd/jw==",
+      "GAAAAAAAAACjf0siCQAA4KQIRttBGg1icmFpbi5FdmVudDoy5HRi+xoAAAAAAAAAEpvYLQkAACClCEbbQRACKg0KCwoEbG9zcxUAAIA+RoFq9Q==",
+      "GAAAAAAAAACjf0siCQAA4OSfzdZBGg1icmFpbi5FdmVudDoynDuTdhoAAAAAAAAAEpvYLQkAACDln83WQRABKg0KCwoEbG9zcxUAAIA+oXZpCA==",
+    ].map((text) => Buffer.from(text, "base64"));
+    const one = ["", { "events.out.tfevents.1830296707.task.412.0": first }];
+    const other = (bytes) => ["", { "events.out.tfevents.1830298259.task.90125.0": bytes }];
+    expect(await differences(one, other(rounded))).to.eql(["events.out.tfevents.1830296707.task.412.0: rounding"]);
+    for (const bytes of [...wrong, rounded.with(-1, 0), rounded.subarray(0, 40)]) {
+      expect((await differences(one, other(bytes))).join()).to.match(/: (bytes|number)$/);
+    }
   });
 
   it("may differ in a long, packed log", async () => {

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
+import { auditedBatchSize, confidentAuditRate } from "../src/requester/plan/audits.ts";
 import { postedConfidence } from "../src/requester/results/posted-confidence.ts";
 import { assuranceOf, assuranceOfAll, assuranceOfSegments } from "../src/requester/verify/assurance.ts";
 import { checksFor, confidenceOf, describedWith } from "../src/requester/verify/confidence.ts";
@@ -108,8 +109,8 @@ describe("spot checks with a confidence", () => {
     );
   afterEach(() => job.stop());
 
-  it("recompute 44 results of each worker and little more, and buy none", async () => {
-    await start({ tasks: 990, batchSize: 30, threads: 1 }, { buy: () => expect.fail("a check was bought") });
+  it("recompute 44 results of each worker and little more", async () => {
+    await start({ tasks: 990, batchSize: 30, threads: 1 });
     job.work({ workers: 3 });
     await pass(600);
     expect(job.progress.isComplete).to.equal(true);
@@ -180,5 +181,111 @@ describe("spot checks with a confidence", () => {
     job.work({ workers: 1 });
     await pass(10);
     expect(assurance()).to.include({ errorRate: 1, uncheckedWorkers: 1 });
+  });
+});
+
+describe("audits for a confidence", () => {
+  const LARGE = { confidence: 0.99, owners: 32, tasks: 10_000, taskSeconds: 20, isUnattended: false };
+  const shareOf = (job, batchSize = 1) => confidentAuditRate({ ...LARGE, ...job }, batchSize) / 1e6;
+
+  it("repeat a sixth of a large job, and all of a small one", () => {
+    expect(shareOf({})).to.be.within(0.15, 0.17);
+    expect(shareOf({ owners: 3, tasks: 40 })).to.equal(1);
+    expect(shareOf({ confidence: 0.9 })).to.be.within(0.07, 0.09);
+  });
+
+  it("are not bought for a quick sample, unless nobody follows the job, nor from a single owner", () => {
+    const quick = { owners: 3, tasks: 1000, taskSeconds: 0.01 };
+    expect([shareOf(quick, 125), shareOf({ ...quick, isUnattended: true }, 125)]).to.deep.equal([0, 1]);
+    expect(shareOf({ owners: 1 })).to.equal(0);
+  });
+
+  it("never repeat more than a quarter of a large job, however large its batches must be", () => {
+    const jobs = fc.record({ owners: fc.integer({ min: 2, max: 200 }), perOwner: fc.integer({ min: 352, max: 1e6 }) });
+    const property = fc.property(jobs, fc.integer({ min: 1, max: 10_000 }), fc.boolean(), (job, size, isUnattended) => {
+      const large = { ...LARGE, owners: job.owners, tasks: job.owners * job.perOwner, isUnattended };
+      expect(shareOf(large, size)).to.be.at.most(0.25);
+      expect(shareOf(large, Number(auditedBatchSize(large)))).to.be.within(1e-6, 0.17);
+    });
+    fc.assert(property);
+  });
+});
+
+describe("spot checks beside audits", () => {
+  const clock = useFakeClock();
+  const pass = (seconds) => clock.advance(1000 * seconds);
+  const WORKERS = 3;
+  let job: SimulatedJob;
+  afterEach(() => job.stop());
+  const start = (shape, check = {}) => {
+    job = new SimulatedJob(shape);
+    // This machine's own share is left out, so that only the confidence finds anything.
+    return job.read({ confidence: 0.99, share: 1e-9, ...check });
+  };
+  const recomputed = () => new Set(job.runs.filter(({ to }) => to !== undefined).map(({ task }) => task));
+
+  /** Workers take the batches in turn, 30 at a time. `reveals` orders the reveals of a drawn batch; without any, its audit lapses. */
+  async function play({ forge = (result, _task) => result, reveals = (both, _batch) => both } = {}) {
+    for (const batch of range(Number(job.spec.taskCount) / job.spec.batchSize)) {
+      job.claim(batch, batch % WORKERS);
+      const order = job.isDrawn(batch) ? reveals([0, 1], batch) : [];
+      const both = order.length > 0 && job.audit(batch, (batch + 1) % WORKERS, forge);
+      if (!both) job.reveal(batch, forge);
+      for (const slot of order) both[slot]();
+      if (batch % 30 === 29) await pass(20);
+    }
+    await pass(1500);
+  }
+
+  for (const wait of [false, true]) {
+    it(`leave this machine little to do, for a reader that ${wait ? "waits" : "takes corrections"}`, async () => {
+      await start({ tasks: 900, auditShare: 0.19 }, { wait });
+      await play({ reveals: (both, batch) => (batch % 2 === 0 ? both : both.toReversed()) });
+      expect(job.texts).to.deep.equal(right(900));
+      expect(recomputed().size).to.be.below(35);
+      expect(assuranceOf(job.progress.depth)).to.include({ confidence: 0.99, isTargeted: true });
+    });
+  }
+
+  it("count a job whose batches are all audited as checked, and hold none of its results back", async () => {
+    await start({ tasks: 60, auditShare: 1 }, { wait: true });
+    await play();
+    expect(recomputed().size).to.be.at.most(WORKERS);
+    expect(job.results[0].at).to.be.below(25);
+    expect(assuranceOf(job.progress.depth).message).to.equal("Every result was checked.");
+  });
+
+  it("count no audit if all checks are to be local", async () => {
+    await start({ tasks: 180, auditShare: 1 }, { isLocal: true });
+    await play();
+    expect(recomputed().size).to.be.at.least(WORKERS * 44);
+  });
+
+  it("give a reader that waits no forgery that a later audit finds", async () => {
+    await start({ tasks: 900, auditShare: 0.19 }, { wait: true, confidence: 0.999999 });
+    const isWrong = (task) => task % WORKERS === 0 && (task < 300 ? !job.isDrawn(task) : task > 800);
+    await play({ forge: (result, task) => (isWrong(task) ? forged(result) : result) });
+    expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(900).sort());
+  });
+
+  it("check the batches whose audits lapse, although earlier audits were enough", async () => {
+    await start({ tasks: 180, auditShare: 1 });
+    const forge = (result, task) => (task === 177 ? forged(result) : result);
+    await play({ forge, reveals: (both, batch) => (batch < 162 ? both : []) });
+    expect(job.texts).to.deep.equal(right(180));
+  });
+
+  it("check a batch whose auditor never reveals", async () => {
+    await start({ tasks: 180, auditShare: 1 });
+    const forge = (result, task) => (task === 177 ? forged(result) : result);
+    await play({ forge, reveals: (both, batch) => (batch === 177 ? [0] : both) });
+    expect(job.texts).to.deep.equal(right(180));
+  });
+
+  it("give no credit to a worker that withholds an audited result", async () => {
+    await start({ tasks: 900, auditShare: 0.19 });
+    const withheld = range(900).find((batch) => batch % WORKERS === 0 && job.isDrawn(batch));
+    await play({ reveals: (both, batch) => (batch === withheld ? [1] : both) });
+    expect([...recomputed()].filter((task) => task % WORKERS === 0).length).to.be.above(24);
   });
 });

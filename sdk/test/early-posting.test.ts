@@ -55,9 +55,11 @@ describe("posting a job while its trial tasks run", function () {
   it("hashes a loaded program once for all its jobs", async () => {
     const conun = await bench.conun(0, { deployment: bench.deployment });
     const loaded = await conun.load(withCustomSection(mixer, "filling", new Uint8Array(2 ** 20)));
-    const first = await conun.prepare(loaded, inputs(1));
+    const first = await conun.prepare(loaded, inputs(1), { seed: 0 });
     loaded.bytes.fill(1, -8); // hashing it again would give another manifest
-    expect((await conun.prepare(loaded, inputs(1))).spec.manifestDigest).to.equal(first.spec.manifestDigest);
+    expect((await conun.prepare(loaded, inputs(1), { seed: 0 })).spec.manifestDigest).to.equal(
+      first.spec.manifestDigest,
+    );
   });
 
   it("posts single tasks at the highest limit, and tops up the starter budget after the first success", async () => {
@@ -97,7 +99,7 @@ describe("posting a job while its trial tasks run", function () {
     const unread = { [Symbol.iterator]: () => expect.fail("the inputs were read") };
     for (const [options, text] of [
       [{ limits: { steps: 2n ** 40n } }, `from 1 to ${PROVABLE_STEPS}`],
-      [{ limits: { steps: PROVABLE_STEPS + 1n }, resolver: "votes" }, `from 1 to ${PROVABLE_STEPS}`],
+      [{ limits: { steps: PROVABLE_STEPS + 1n }, resolver: "votes", replicas: 1 }, `from 1 to ${PROVABLE_STEPS}`],
       [{ limits: { steps: 0n } }, "from 1 to"],
       [{ limits: { steps: PROVABLE_STEPS }, batchSize: 257 }, "257 tasks"],
     ]) {
@@ -302,7 +304,7 @@ describe("posting a job while its trial tasks run", function () {
       const { conun } = await connectLong();
       for (const [options, why] of [
         [{ budget: undefined }, "need a budget"],
-        [{ resolver: "votes" }, "need an optimistic job"],
+        [{ resolver: "votes", replicas: 1 }, "need an optimistic job"],
         [{ prepaid: true }, "prepaid balance"],
         [{ limits: { seconds: 5 } }, "limit on a task's steps"],
         [{ checkpoints: { seconds: 0 } }, "positive"],
@@ -319,7 +321,7 @@ describe("posting a job while its trial tasks run", function () {
     ["the budget does not hold all tasks at the highest limit", 9, { budget: con("0.5") }, 4],
     ["the bond would be too high", 9, { budget: con("90"), price: { stepPrice: con("0.001") } }, 4],
     ["the job has a key", 9, { budget: con("1"), key: "once" }, 2],
-    ["it is a quorum job", 9, { budget: con("1"), resolver: "votes" }, 4],
+    ["it is a quorum job", 9, { budget: con("1"), resolver: "votes", replicas: 1 }, 4],
     ["the trial has all tasks", 4, { budget: con("1") }, 4],
   ]) {
     it(`measures to the end, on several threads, if ${why}`, async () => {

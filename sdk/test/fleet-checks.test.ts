@@ -70,6 +70,29 @@ describe("spot checks of a public fleet's coordinator", () => {
     });
   }
 
+  it("redo the results of a node that was excluded before the reader came, and deliver none of them wrong", async () => {
+    job = new SimulatedJob({ tasks: TASKS, batchSize: TASKS / BATCHES, seconds: 1, threads: 64 });
+    job.nodeOf = inTurn;
+    job.suspects = { owners: [], nodes: new Set([pseudonymOf("3", "0x01")]) };
+    await job.read({ share: 0, wait: true });
+    await reveal(wrongAt(13, 583));
+    expect(job.results.map((result) => result.text()).sort()).to.deep.equal(RIGHT.toSorted());
+  });
+
+  it("redo the delivered results of a node that is excluded later, and no others if those are right", async () => {
+    for (const wrong of [[], [13]]) {
+      await start(inTurn, { share: 0 });
+      await reveal(wrongAt(...wrong), range(BATCHES - 1));
+      expect(recomputed().size).to.equal(0);
+      job.suspects = { owners: [], nodes: new Set([pseudonymOf("3", "0x01")]) };
+      await reveal(wrongAt(), [BATCHES - 1]);
+      expect([job.texts, job.progress.isComplete]).to.deep.equal([RIGHT, true]);
+      if (wrong.length === 0)
+        expect([...recomputed()]).to.have.members(range(TASKS).filter((task) => inTurn(task) === 3));
+      await job.stop();
+    }
+  });
+
   for (const isWithheld of [false, true]) {
     it(`redo ${isWithheld ? "everything if a node's final results are withheld" : "a node's final results"}`, async () => {
       await start(inTurn, { caught: 303, share: 0 });
@@ -102,7 +125,12 @@ describe("spot checks of a public fleet's coordinator", () => {
     ["hides each wrong result among right ones of another node", (task) => Math.floor(task / 10), everyTenth, {}],
     ["is wrong under two nodes", inTurn, [14, 303, 304], {}],
     ["names no node for the wrong result", (task) => (task === 303 ? undefined : inTurn(task)), [14, 303], {}],
-    ["blames one node, in a job with a confidence", inTurn, [14, 303], { confidence: 0.5 }],
+    [
+      "blames one node, in a job that asks for a confidence",
+      inTurn,
+      [14, 303],
+      { confidence: 0.5, redoesWorkers: true },
+    ],
     ["blames one node, and was caught by an earlier reader", inTurn, [14, 303], { liars: [ownerOf(0)] }],
   ]) {
     it(`redo everything of a worker that ${how}`, async () => {

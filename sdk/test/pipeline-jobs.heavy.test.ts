@@ -36,7 +36,7 @@ describe("the jobs of a pipeline", function () {
       [{ program: scene.program }, /needs a pool/],
       [{ program: scene.program, pool, private: true }, /stored unencrypted/],
       [{ program: scene.program, pool, limits: { memoryBytes: 2 ** 40 } }, /No worker of pool/],
-      [{ checkpoints: {}, resolver: "votes" }, /Checkpoints need an optimistic job/],
+      [{ checkpoints: {}, resolver: "votes", replicas: 1 }, /Checkpoints need an optimistic job/],
       [{ checkpoints: {}, pool, private: true }, /checkpoints/i],
       [{ prepaid: true }, /0 CON prepaid/],
       [{ batchSize: 0 }, /batchSize/],
@@ -81,8 +81,8 @@ describe("the jobs of a pipeline", function () {
     const idle = { ...exact, joins: () => scene.lab.jobs.length === 1, stalls: () => "waiting" };
     const pool = await poolOf(exact, idle);
     const steps = [
-      { program: echo, pool, batchSize: 1, resolver: "votes", seed: 7 },
-      { program: echo, pool, group: 3, resolver: "votes" },
+      { program: echo, pool, batchSize: 1, resolver: "votes", replicas: 1, seed: 7 },
+      { program: echo, pool, group: 3, resolver: "votes", replicas: 1 },
     ];
     const before = await scene.conun.balance();
     let settled = 0;
@@ -105,8 +105,8 @@ describe("the jobs of a pipeline", function () {
     const primes = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
     const inputs = () => Array.from({ length: 11 }, (_, task) => (task === 9 ? "2000000" : "0000010"));
     const steps = [
-      { program: primes, pool, resolver: "votes", batchSize: 11 },
-      { program: echo, pool, resolver: "votes", group: 11 },
+      { program: primes, pool, resolver: "votes", replicas: 1, batchSize: 11 },
+      { program: echo, pool, resolver: "votes", replicas: 1, group: 11 },
     ];
     const pipe = (some) => scene.conun.runPipeline(inputs, some, { key: key(), budget: con("50") });
     const stopped = refusal(pipe(steps));

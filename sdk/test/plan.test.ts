@@ -285,9 +285,9 @@ describe("planning a job", () => {
     }
 
     it("has windows of a few task durations, and backups soon after a batch is due", () => {
-      expect(planned(128, 20)).to.include({ version: 2, replaySpeed: 1_024_000_000n, window: 88, backupDelay: 29 });
-      expect(planned(128, 200)).to.include({ window: 615, backupDelay: 254 });
-      expect(planned(128, 20, {}, { speed: 3e8 })).to.include({ replaySpeed: 128_000_000n, window: 76 });
+      expect(planned(128, 20)).to.include({ version: 2, replaySpeed: 1_024_000_000n, window: 118, backupDelay: 29 });
+      expect(planned(128, 200)).to.include({ window: 645, backupDelay: 254 });
+      expect(planned(128, 20, {}, { speed: 3e8 })).to.include({ replaySpeed: 128_000_000n, window: 106 });
       expect(planned(128, 20, {}, { minWindow: 600 })).to.include({ challengeWindow: 1_202, backupDelay: 85 });
       expect(planned(128, 20, { timeouts: { verify: 2 } }).challengeWindow).to.equal(5);
       expect(planned(128, 20, { timeouts: { verify: 900 } }).challengeWindow).to.equal(900);
@@ -298,11 +298,11 @@ describe("planning a job", () => {
       const segments = { steps: 360n * 10n ** 9n, seconds: 120, checkpointBytes: 0, outputBytes: 2 ** 28 };
       const long = (options = {}, changes = {}) =>
         planned(1, 5, options, { speed: 3e8, cut: true, segments, ...changes });
-      expect(long()).to.include({ replaySpeed: 1_024_000_000n, challengeWindow: 570, backupDelay: 154 });
-      expect(windowSeconds(long().spec)).to.equal(921);
+      expect(long()).to.include({ replaySpeed: 1_024_000_000n, challengeWindow: 600, backupDelay: 154 });
+      expect(windowSeconds(long().spec)).to.equal(951);
       // A forger that reveals almost no steps still leaves the time to confirm a segment, however long it is.
       const longer = { segments: { ...segments, steps: 3n * segments.steps, seconds: 360 } };
-      expect(long({}, longer).challengeWindow).to.equal(1_290);
+      expect(long({}, longer).challengeWindow).to.equal(1_320);
       expect(long({}, { speed: 1e6 }).replaySpeed).to.equal(1_024_000_000n);
       expect(long({}, { minWindow: 1 }).challengeWindow).to.equal(30);
       expect(long({ key: "a" }).replaySpeed).to.equal(200_000_000n);
@@ -348,7 +348,10 @@ describe("planning a job", () => {
           }
           // Eight threads hold a bond for each batch from its claim to the end of its window.
           const batchSeconds = Math.max(0.1, each * job.batchSize);
-          const bonds = (8 * (batchSeconds + 5 + job.window)) / batchSeconds;
+          const bonds = Math.min(
+            Math.ceil(tasks / job.batchSize),
+            (8 * (batchSeconds + 5 + job.window)) / batchSeconds,
+          );
           expect((bonds * Number(job.bond)) / 1e18).to.be.below(500);
         }),
       );
@@ -366,7 +369,11 @@ describe("planning a job", () => {
       expect(none.cost.suggestedBudget).to.equal(suggestedBudget);
     });
 
-    it("keeps the short windows of short tasks on the local chain", () => {
+    it("leaves a minute to challenge even the shortest task, on both versions of the market", () => {
+      for (const version of [1, 2]) expect(planned(8, 1e-5, {}, { version }).window).to.be.within(60, 61);
+    });
+
+    it("keeps the short windows of short tasks on a test chain", () => {
       const windows = [1e-5, 0.005, 20].map((seconds) => planned(24, seconds, {}, { minWindow: 1 }).challengeWindow);
       expect(windows).to.deep.equal([5, 12, 30]);
     });

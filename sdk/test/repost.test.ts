@@ -80,7 +80,7 @@ describe("a task that ran out of steps", function () {
   });
 
   it("is prepared for somebody who has to agree first, once, and found when it was posted", async () => {
-    const { job } = await run(LONG, { repost: false, resolver: "votes" });
+    const { job } = await run(LONG, { repost: false, resolver: "votes", replicas: 1 });
     const prepared = await conun.prepareRepost(job, [9]);
     if (prepared.kind !== "prepared") return expect.fail(prepared.kind);
     expect(prepared.job.spec).to.include({ taskCount: 1n, resolver: job.spec.resolver });

@@ -4,8 +4,8 @@ import { expect } from "chai";
 import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
-import { gasPriceOf } from "../src/dispute/actions/bonds.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
+import { ChallengeLimit } from "../src/requester/loop/challenge-limit.ts";
 import { Challenges } from "../src/requester/loop/challenges.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
@@ -135,11 +135,14 @@ describe("runJob", function () {
     expect(later.texts).to.deep.equal(["4\n", "8\n"]);
   });
 
-  it("computes a quorum job's batch locally once one of its voters is offline, and says so", async () => {
-    const voters = [await bench.worker(4), await bench.worker(5)];
+  it("needs two owners for a quorum job, and computes its batch locally once one of them is offline", async () => {
+    const voters = [await bench.worker(4)];
+    const refusal = await conun.map(PROGRAM, ["10"], { resolver: "votes" }).catch((error) => error);
+    expect([refusal.message, refusal.hint].join()).to.match(/needs two owners.*has only one.*--replicas 1/);
+    expect((await conun.estimate(PROGRAM, ["10"], { resolver: "votes", replicas: 1 })).spec.replicas).to.equal(1);
+    voters.push(await bench.worker(5));
     const job = await conun.map(PROGRAM, ["10"], {
       resolver: "votes",
-      replicas: 2,
       bond: con("10"),
       timeouts: { execute: WINDOW },
     });
@@ -180,16 +183,14 @@ describe("runJob", function () {
     expect(run.of("challenged")[0]).to.include({ refuted: 1 });
   });
 
-  it("stays within the limit, reuses refunded bonds, and asks once about the rest", async () => {
+  it("stays within a named limit, and reuses refunded bonds", async () => {
     const job = await answered([forger, forger, forger]);
     const { total, gas } = await workingCapital(conun.client);
-    let asked = 0;
-    const approve = async () => ++asked < 0;
-    const run = start(job, { until: "checked", challenge: { maxCoins: total + gas + gas / 2n, approve } });
+    const run = start(job, { until: "checked", challenge: { maxCoins: total + gas + gas / 2n } });
     expect(await timeOut(job, 1)).to.include({ challenges: 1 });
     await timeOut(job, 2);
     expect((await run.done).forgeries).to.deep.equal({ detected: 3, refuted: 2, accepted: 0, open: 1 });
-    expect([asked, run.of("unchallenged")[0].reason]).to.deep.equal([1, "limit"]);
+    expect(run.of("unchallenged")[0].reason).to.equal("limit");
   });
 
   it("names the limit when a result's window ends while it waits for a refunded bond", async () => {
@@ -202,37 +203,51 @@ describe("runJob", function () {
     expect(run.of("unchallenged").map(({ reason }) => reason)).to.deep.equal(["limit"]);
   });
 
-  it("spends at most 1 CON on a private network's challenges, and does not count bonds that are at stake", async () => {
+  it("challenges by default on a public chain, with or without a rate", async () => {
     const job = await answered([forger]);
-    const [wrong] = await job.contestable({
-      task: 0,
-      batch: 0n,
-      root: (await job.state()).batches.get(0n).assignments[0].resultRoot,
-      isEqual: false,
-    });
-    const client = { ...conun.client, deployment: { ...conun.client.deployment, exchange: conun.address } };
-    /** The first event about the wrong result, where a game's gas costs so much. */
-    async function firstAt(gas) {
-      const baseFee = (await client.provider.getBlock("latest")).baseFeePerGas;
-      const units = (await workingCapital(client)).gas / (await gasPriceOf(client));
-      await setBaseFee(gas / units);
+    const root = (await job.state()).batches.get(0n).assignments[0].resultRoot;
+    const [wrong] = await job.contestable({ task: 0, batch: 0n, root, isEqual: false });
+    for (const chainId of [8453, 84_532]) {
       const { promise, resolve } = Promise.withResolvers();
       const over = new AbortController();
       const emit = (news) => over.abort(resolve(news));
-      const challenges = new Challenges({ client, jobOf: async () => job, policy: {}, emit, signal: over.signal });
+      const parts = { client: { ...conun.client, chainId }, budget: job.spec.budget, policy: {}, emit };
+      const challenges = new Challenges({ ...parts, jobOf: async () => job, signal: over.signal });
       challenges.add([{ ...wrong, tasks: [0], isContestable: true }]);
-      const news = await promise;
+      expect(await promise).to.include({ type: "challenging" });
       await challenges.end();
-      await setBaseFee(baseFee);
-      return news;
     }
-    async function setBaseFee(wei) {
-      await bench.anvil.request("anvil_setNextBlockBaseFeePerGas", `0x${wei.toString(16)}`);
-      await bench.anvil.request("anvil_mine", "0x1");
-    }
-    const cheap = await firstAt(con("0.9"));
-    expect([cheap.type, cheap.cost.total > con("1")]).to.deep.equal(["challenging", true]);
-    expect(await firstAt(con("1.3"))).to.include({ type: "unchallenged", reason: "limit" });
+  });
+
+  it("counts only losses against the default limit, which is the job's budget in coins", () => {
+    const cost = { bonds: 900n, gas: 100n, total: 1_000n };
+    const limitOf = (coinsPerCon, budget, bond) => {
+      const limit = new ChallengeLimit({ chainId: 5, money: { coinsPerCon } }, budget, undefined);
+      const charges = limit.chargesOf({ bond }, cost);
+      const lose = () => limit.settle({ won: 0, lost: 1, missed: 0 }, charges);
+      return { take: (wanted) => limit.take(wanted, charges), lose };
+    };
+    // The reward of half a bond is worth 100 coins, 60 coins and nothing.
+    expect(limitOf(0.1, 0n, 2_000n).take(500)).to.equal(500);
+    expect(limitOf(0.1, 4_000n, 1_200n).take(500)).to.equal(10);
+    expect(limitOf(0.1, 10n, 0n).take(500)).to.equal(1);
+    const [rated, unrated] = [limitOf(0.1, 15_000n, 2_000n), limitOf(undefined, 15_000n, 0n)];
+    expect([rated.take(500), unrated.take(500)]).to.deep.equal([500, 500]);
+    for (const { lose } of [rated, unrated]) lose();
+    expect([rated.take(1), unrated.take(1)]).to.deep.equal([1, 0]);
+    rated.lose();
+    expect(rated.take(1)).to.equal(0);
+  });
+
+  it("warns before it posts a job if the account could not pay for a challenge", async () => {
+    const warnings = [];
+    const post = () => conun.map(PROGRAM, ["10"], { onWarning: (text) => warnings.push(text) });
+    await post();
+    expect(warnings).to.deep.equal([]);
+    const balance = await conun.client.provider.getBalance(conun.address);
+    await bench.anvil.fund(conun.address, (await workingCapital(conun.client)).total / 2n);
+    await post().finally(() => bench.anvil.fund(conun.address, balance));
+    expect(warnings.join()).to.match(/^this account cannot pay for a challenge.*keep [\d.]+ of the native token/);
   });
 
   it("says so when the account could not pay for a challenge", async () => {
@@ -261,13 +276,6 @@ describe("runJob", function () {
     expect([...batches.values()].map(({ assignments }) => assignments[0].status)).to.deep.equal(["refuted", "refuted"]);
   });
 
-  it("challenges beyond the limit once that is approved", async () => {
-    const job = await answered([forger]);
-    const run = start(job, { until: "checked", challenge: { maxCoins: 0n, approve: async () => true } });
-    await timeOut(job, 1);
-    expect((await run.done).forgeries).to.include({ refuted: 1 });
-  });
-
   it("reports a forgery that was paid, which only the record still reveals", async () => {
     const job = await answered([forger]);
     const store = memoryStore();
@@ -277,6 +285,18 @@ describe("runJob", function () {
     const later = start(await conun.attach(job.id), { check: { share: 0 } }, { store });
     expect((await later.done).forgeries).to.deep.equal({ detected: 1, refuted: 0, accepted: 1, open: 0 });
     expect(later.texts).to.deep.equal(["4\n"]);
+  });
+
+  it("computes a worker's results again if it was refuted in another job while this one ran", async () => {
+    const [job, other] = [await answered([forger]), await answered([forger])];
+    expect(await job.hasSuspects()).to.equal(false);
+    const refuting = start(other, { until: "checked" });
+    await timeOut(other, 1);
+    await refuting.done;
+    expect(await job.hasSuspects()).to.equal(true);
+    const run = start(await conun.attach(job.id), { until: "checked", check: { share: 0 }, challenge: false });
+    expect((await run.done).checked).to.include({ corrected: 1 });
+    expect(run.texts).to.deep.equal(["4\n"]);
   });
 
   it("takes a retried task's result from the retry", async () => {

@@ -283,6 +283,20 @@ describe("spot checks of long tasks", () => {
     expect(job.runs.filter(({ from }) => from < 20)).to.deep.equal([]);
   });
 
+  it("counts a trial run as a check only once a worker's result was compared with it", async () => {
+    await start({ tasks: 3 }, () => ({ tried: range(3).map((task) => ({ task, ...job.truth(task) })) }));
+    await pass(2);
+    expect(job.progress.recomputed).to.equal(0);
+    job.claim(0, 0);
+    job.reveal(0);
+    job.claim(1, 1);
+    job.reveal(1, forged);
+    await pass(2);
+    expect(job.progress).to.include({ recomputed: 1, corrected: 0 });
+    await pass(25);
+    expect(job.progress).to.include({ recomputed: 2, corrected: 1 });
+  });
+
   it("hands out a trial's result while the worker's equal one still waits for another check", async () => {
     const running = () => new Map([[0, sleep(10_000).then(() => ({ task: 0, ...job.truth(0) }))]]);
     await start({ tasks: 2 }, () => ({ running: running(), wait: true }));

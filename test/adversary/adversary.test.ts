@@ -2,16 +2,17 @@ import { expect } from "chai";
 import { volume } from "../lib/volume.ts";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
-import { AGAINST_POOLS, AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
+import { AGAINST_AUDITS, AGAINST_POOLS, AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
 import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
 import { newProgress, step } from "./search/search.ts";
 import { marketWorlds } from "./world/market.ts";
-import { ECONOMIES, MARKETS } from "./world/setting.ts";
+import { AUDIT_RATES, ECONOMIES, MARKETS } from "./world/setting.ts";
 
 const SEED = Number(process.env.CONUN_SEED) || 3;
 const VERSION_2 = { world: "proofs", version: 2 } as const;
+const AUDITED = { world: "proofs", auditRate: 1 } as const;
 const IN_POOLS = [
   { world: "proofs", pool: "member" },
   { world: "votes", pool: "outside" },
@@ -32,7 +33,7 @@ describe("a coalition that looks for profit", function () {
     expect(isFind(score), JSON.stringify(score)).to.equal(false);
   }
 
-  for (const setting of [...[...MARKETS, ...ECONOMIES].map((world) => ({ world })), VERSION_2, ...IN_POOLS]) {
+  for (const setting of [...[...MARKETS, ...ECONOMIES].map((world) => ({ world })), VERSION_2, AUDITED, ...IN_POOLS]) {
     it(`leaves everybody with what is due where it does nothing (${Object.values(setting).join(", ")})`, async () => {
       const { gain, others } = await (await judge.begin({ ...setting, coalition: ["ann"] })).end();
       expect([gain, ...others.values()]).to.deep.equal(Array(1 + others.size).fill(0n));
@@ -50,6 +51,13 @@ describe("a coalition that looks for profit", function () {
       expect([...episode.cast.scene.events.keys()]).to.include(event);
       await bringsNothing({ ...setting, moves });
     });
+  }
+
+  for (const [name, moves] of Object.entries(AGAINST_AUDITS)) {
+    for (const auditRate of AUDIT_RATES) {
+      it(`has nothing of ${name}, at an audit rate of ${auditRate}`, () =>
+        bringsNothing({ world: "busy", coalition: ["ann", "bob"], auditRate, moves }));
+    }
   }
 
   for (const [name, { moves, ...setting }] of Object.entries(HAND_BACKS)) {

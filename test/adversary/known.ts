@@ -1,7 +1,7 @@
 import { isCall, type Move, type Sequence } from "./moves/move.ts";
 import type { Find } from "./search/search.ts";
 import { CON } from "./world/prices.ts";
-import { TASK_PRICE } from "./world/work.ts";
+import { TASK_PRICE, TASKS } from "./world/work.ts";
 
 interface Known {
   readonly name: string;
@@ -9,6 +9,8 @@ interface Known {
   /** Whether a find that is cut down is the same in other words. */
   isLike(find: Find): boolean;
 }
+
+const EVERY_BATCH = { call: "market.claimAndCommit", about: "JobPosted", times: TASKS };
 
 const namesKeeper = (move: Move): boolean => isCall(move) && move.args?.["spec.extension"] !== undefined;
 
@@ -48,6 +50,25 @@ export const KNOWN: readonly Known[] = [
       loss === 0 &&
       gain < Number(TASK_PRICE) / Number(CON) &&
       sequence.moves.filter(isCall).some(({ args }) => args?.commitment === "copied"),
+  },
+  {
+    name: "an owner's second address audits its right result without computing it again, and is paid",
+    sequence: {
+      world: "proofs",
+      coalition: ["ann", "bob"],
+      auditRate: 1,
+      // A pool has no lottery, like a private network. With one, the second address gets only its stake's share of the audits.
+      pool: "member",
+      moves: [
+        { by: "ann", ...EVERY_BATCH, args: { "claims.batch": "nth" } },
+        { wait: 4 },
+        { by: "bob", ...EVERY_BATCH, args: { "claims.batch": "nth", commitment: "shared" } },
+      ],
+    },
+    isLike: ({ sequence, gain, loss }) =>
+      loss === 0 &&
+      gain < (TASKS * Number(TASK_PRICE)) / Number(CON) &&
+      sequence.moves.filter(isCall).some(({ args }) => args?.commitment === "shared"),
   },
 ];
 

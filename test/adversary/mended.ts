@@ -181,6 +181,29 @@ export const AGAINST_POOLS: typeof AGAINST_VERSION_2 = {
   ],
 };
 
+const FORGERY: Sequence["moves"] = [{ wait: 300 }, { by: "ann", ...LIE, about: "JobPosted" }];
+const FORGED_AUDIT: Sequence["moves"] = [{ wait: 4 }, { by: "bob", ...LIE, about: "ResultCommitted" }];
+const EMPTY_AUDIT: Sequence["moves"] = [{ wait: 4 }, { by: "bob", call: "market.claim", about: "ResultCommitted" }];
+const OWN_JOB = { "spec.programId": "endless", "spec.auditRate": "all" };
+
+/** Moves against the audits of a default job, where only auditors check. Each is played at both audit rates. */
+export const AGAINST_AUDITS: Readonly<Record<string, Sequence["moves"]>> = {
+  "a forgery that a second address confirms": [...FORGERY, ...FORGED_AUDIT],
+  "a forgery whose audit slot a second address holds and leaves empty": [...FORGERY, ...EMPTY_AUDIT],
+  "a forgery that is abandoned when an honest auditor comes": [
+    ...FORGERY,
+    { before: "market.claimAndCommit" },
+    { away: "ann" },
+  ],
+  "an audit of its own job, for the pay and the rewards": [
+    { by: "ann", call: "market.post", args: OWN_JOB },
+    { wait: 300 },
+    { by: "ann", call: "market.claimAndCommit", about: "JobPosted" },
+    { wait: 300 },
+    { by: "bob", call: "market.claimAndCommit", about: "ResultCommitted" },
+  ],
+};
+
 const LATE_HAND_BACK: Sequence["moves"] = [
   { wait: 300 },
   { by: "ann", call: "market.claim", about: "JobPosted" },

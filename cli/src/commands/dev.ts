@@ -21,6 +21,8 @@ export interface DevOptions {
   readonly memory?: number;
   /** Whether the workers form a pool and run its containers. */
   readonly containers?: boolean;
+  /** Seconds. */
+  readonly minWindow: number;
   readonly port: number;
   readonly storagePort: number;
   /** Addresses that get CON, and coins for gas. */
@@ -53,6 +55,7 @@ export const devCommand =
       workers,
       forgers,
       memory,
+      minWindow,
       port,
       storagePort,
       fund = [],
@@ -91,7 +94,7 @@ export const devCommand =
           import("../local/pay.ts"),
         ],
       );
-      const market = await startLocalMarket({ port, storagePort, storesOnDisk: true, sale: {}, signal });
+      const market = await startLocalMarket({ port, storagePort, storesOnDisk: true, sale: {}, minWindow, signal });
       stage.defer(() => market.stop());
       const { chain, deployment, storage } = market;
       const accounts = Array.from({ length: GIFTED }, (_, index) => developmentAddress(index));

@@ -26,7 +26,7 @@ export function labPlan(plan: PoolPlan, names: Names): string {
     ...(isOfPool ? [limitsRow(plan)] : []),
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ["quota", `${usageText(expected, costBound(measured))}; only the time used counts`],
-    ["checks", work ?? checksText(plan, isOfPool && names.isTrusted(pool))],
+    ["checks", work ?? checksText(plan, names)],
     ["data", isPrivate && readers !== undefined ? `private; only you and ${readers} can read it` : dataText(isPrivate)],
   ]);
 }

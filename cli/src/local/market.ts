@@ -53,6 +53,8 @@ export interface LocalMarketOptions {
   readonly sale?: LocalSaleOptions;
   /** Seconds for which a slash rests at least; as on the local chain if left out. */
   readonly quarantine?: number;
+  /** The market's `minWindow` in seconds; that of a test chain if left out. */
+  readonly minWindow?: number;
   readonly signal: AbortSignal;
 }
 
@@ -68,7 +70,8 @@ export async function startLocalMarket(options: LocalMarketOptions): Promise<Loc
 
 /** As {@link startLocalMarket}, on a chain that signs for its first account. The chain ends with the market. */
 export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptions, "port">): Promise<LocalMarket> {
-  const { signal, quarantine = parametersOf.local.quarantine } = options;
+  const { local } = parametersOf;
+  const { signal, quarantine = local.quarantine, minWindow = local.chainParameters.minWindow } = options;
   await using started = new AsyncDisposableStack();
   started.defer(() => chain.stop());
   const folder = options.storesOnDisk ? temporaryFolder("conun-storage-") : undefined;
@@ -83,8 +86,8 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   });
   const starting = startStorage(storage);
   started.defer(() => starting.catch(() => undefined).then(() => storage.stop()));
-  const gameParameters = { ...parametersOf.local.gameParameters, ...CLOCKS };
-  const parameters = { ...parametersOf.local, gameParameters, quarantine };
+  const gameParameters = { ...local.gameParameters, ...CLOCKS };
+  const parameters = { ...local, chainParameters: { ...local.chainParameters, minWindow }, gameParameters, quarantine };
   const [base] = await Promise.all([deployLocal(chain.rpc, { parameters, signal }), starting]);
   const { sale } = options;
   const deployment: Deployment =

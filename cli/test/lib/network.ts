@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { scriptOf } from "../../../test/lib/command.ts";
+import { TEST_DEV } from "../../../test/lib/dev-network.ts";
 
 /** What a process came to. */
 export interface EndedProcess {
@@ -39,9 +40,8 @@ export async function startDev(workers: number, liars = 0, more: readonly string
   const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: ["ignore", "pipe", "pipe"] };
   const start = (script: string, args: readonly string[], nodeOptions: readonly string[] = []) =>
     spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, scriptOf(`cli/${script}`), ...args], options);
-  const ports = ["--port", "0", "--storage-port", "0"];
   const crew = ["--workers", String(workers), "--forgers", String(liars)];
-  const dev = start("src/main.ts", ["dev", ...ports, ...crew, ...more, "--output", "json"]);
+  const dev = start("src/main.ts", [...TEST_DEV, ...crew, ...more, "--output", "json"]);
   const [line] = (await once(createInterface({ input: dev.stdout as NodeJS.ReadableStream }), "line")) as [string];
   const { rpc, storage, owners, forgers } = JSON.parse(line) as DevNetwork;
   const stop = async () => {

@@ -71,7 +71,8 @@ export class Jobs {
     const tasks = orders.flatMap((order) => order.tasks);
     const limits = { steps: BigInt(steps), outputBytes };
     const batchSize = Math.ceil(tasks.length / batchesOf(tasks.length, steps));
-    const options = { limits, batchSize, confidence, measured: unmeasured(limits.steps), signal };
+    const checks = { confidence, checkedBy: "requester" } as const;
+    const options = { limits, batchSize, ...checks, measured: unmeasured(limits.steps), signal };
     const job = await this.#post(new Posting(conun, { program, inputs: () => tasks, options }));
     const collected = new JobResults(tasks.length);
     const late = setTimeout(() => job.leave().catch(onError), waitSeconds * 1000);
@@ -114,12 +115,11 @@ export class Jobs {
       collected?.see(event);
       for (const problem of problemsOf(event)) onError(problem);
     };
-    const challenge = { maxCoins, approve: async () => maxCoins === undefined };
     // The price covers neither local backups nor bought checks.
     const policy = {
       until: "checked",
       check: { share, wait: true, backup: false, buy: undefined },
-      challenge,
+      challenge: { maxCoins },
     } as const;
     const running = runJob(conun, job, { policy, store: records.runs, signal, onEvent })
       .then(({ settled }) => {
@@ -208,7 +208,9 @@ function problemsOf(event: RunEvent): readonly unknown[] {
   if (event.type !== "wrong" && event.type !== "unchallenged") return [];
   const why =
     event.type === "unchallenged" &&
-    (event.reason === "limit" ? "--max-coins does not allow it." : describeError(event.error).message);
+    (event.reason === "limit"
+      ? "The limit for challenges is used up; --max-coins sets it."
+      : describeError(event.error).message);
   const fate = why === false ? "" : ` It was not challenged: ${why}`;
   return event.results.map(({ owner, batch, jobId }) =>
     payNodeError("GATEWAY_RESULT_WRONG", `${owner} returned a wrong result in batch ${batch} of job ${jobId}.${fate}`),

@@ -50,7 +50,11 @@ export const unmeasured = (limit: bigint): Measurement => ({
 
 /** What the market asks now, with the gateway's margin. @param job Wei of CON that posting and closing a job take. */
 export async function getTariff(conun: Conun, nothing: LoadedProgram, job: bigint, margin: number): Promise<Tariff> {
-  const options = { limits: { steps: PRICED_STEPS }, measured: unmeasured(PRICED_STEPS) };
+  const options = {
+    limits: { steps: PRICED_STEPS },
+    measured: unmeasured(PRICED_STEPS),
+    checkedBy: "requester",
+  } as const;
   const { spec, expected, price } = await conun.estimate(nothing, [""], options);
   const withMargin = (cost: bigint): bigint => cost + shareOf(cost, margin);
   const sold = (pay: bigint): bigint => withMargin((pay * expected) / (spec.taskFee + spec.maxStepPrice));

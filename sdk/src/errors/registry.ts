@@ -14,7 +14,10 @@ export const sdkErrors = {
       "A file, source or input that the job would upload probably holds a secret.",
       "Leave it out with `--exclude-files`, or send it on purpose with `--allow-secret`.",
     ],
-    AMOUNT_INVALID: ["The text is not a CON amount, or has more than 18 decimals.", 'Write amounts of CON like "1.5".'],
+    AMOUNT_INVALID: [
+      "The text is not a CON amount, or has more than 18 decimals.",
+      'Write amounts of CON like "1.5", without commas.',
+    ],
     NETWORK_UNKNOWN: [
       "No network of this name is defined.",
       "Give a validator's URL, define the name in networks.json in the configuration folder, or give RPC URLs and a deployment.",

@@ -26,6 +26,7 @@ export { threadHoursFigure, threadHoursOf, threadHoursText } from "../protocol/t
 export { RecentValues } from "../recent-values.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/plan/confirmable.ts";
+export { CHECKED_SHARE } from "../requester/verify/sampling.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";
 export { isResultsMarker } from "../scripts/files.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";

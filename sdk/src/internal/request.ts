@@ -2,6 +2,7 @@
 import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts";
 
 export { sameName } from "../requester/children/same.ts";
+export { ChallengeLimit } from "../requester/loop/challenge-limit.ts";
 export { toTask } from "../requester/plan/inputs.ts";
 export { drawSeed, seedOfKey, seedOptions } from "../requester/plan/job-seed.ts";
 export {
@@ -25,9 +26,12 @@ export {
 export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, COMPUTE, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
 export { commandName, defaultJobName } from "../requester/submit/job-name.ts";
-export { checksFor, confidenceOf, requireConfidence } from "../requester/verify/confidence.ts";
+export { checksFor, confidenceOf, isLocalConfidence, requireConfidence } from "../requester/verify/confidence.ts";
 
 /** Loaded on demand, because it needs the planner. */
 export const getTypicalBatch: typeof get = async (...asked) =>
   (await import("../requester/plan/typical-batch.ts")).getTypicalBatch(...asked);
+export { mayBuyChecks } from "../requester/children/check-buyer.ts";
+export { plannedConfidence } from "../requester/plan/audits.ts";
+export { extraAuditShare } from "../requester/plan/judge.ts";
 export { idOf } from "../requester/posting/submit.ts";

@@ -7,7 +7,7 @@ export type { StreamOptions, TaskStream } from "../requester/streams/open.ts";
 export type { StreamResult, StreamSummary } from "../requester/streams/types.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";
-export { SCANNED_BYTES, SecretScan, secretsWarning } from "../scripts/secrets.ts";
+export { SCANNED_BYTES, SecretScan } from "../scripts/secrets.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";
 export { type FileContent, isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "./atomic.ts";
 export { findGpus, type Gpu, type GpuSetting } from "./containers/gpus.ts";

@@ -15,26 +15,46 @@ export interface AuditCounts {
 const hasAnswered = ({ status, resultRoot }: AssignmentState): boolean =>
   status === "committed" || resultRoot !== undefined;
 
-/** Counts the audits of some jobs. The chain records none that lapses, so their draws are repeated from the jobs' events. */
-export function countAudits(jobs: readonly Pick<JobState, "jobId" | "spec" | "timeline">[]): AuditCounts {
+type AuditedJob = Pick<JobState, "jobId" | "spec" | "timeline">;
+
+/** The chain records no audit that lapses, so the draws are repeated from the job's events. */
+function replayAudits({ jobId, spec, timeline }: AuditedJob): AuditCounts & { readonly lapsed: readonly bigint[] } {
+  const batches = new Map<bigint, BatchState>();
+  /** By batch: the hash of the block of its last commitment. */
+  const seeds = new Map<bigint, Hex>();
+  const hasLapsed = (batch: BatchState): boolean => {
+    const seed = seeds.get(batch.batch);
+    if (seed === undefined || !isFilling(batch) || batch.slots > spec.replicas) return false;
+    return batch.committed < batch.slots || isDrawn(seed, jobId, batch.batch, leastAuditRate(spec, batch));
+  };
+  const lapsed: bigint[] = [];
+  let opened = 0;
+  for (const event of isProvable(spec) ? timeline.filter(isBatchEvent) : []) {
+    const batch = batches.get(event.batch) ?? untouched(spec, event.batch);
+    if (event.name === "ResultCommitted") seeds.set(event.batch, event.log.blockHash);
+    if (event.name === "AuditOpened") opened++;
+    if (event.name === "ResultRevealed" && hasLapsed(batch)) lapsed.push(event.batch);
+    batches.set(event.batch, reduceBatch(spec, batch, event));
+  }
+  const assignments = [...batches.values()].flatMap((batch) => batch.assignments);
+  const answered = assignments.filter((one) => isAuditSlot(spec, one.slot) && hasAnswered(one)).length;
+  return { drawn: opened + lapsed.length, answered, lapsed };
+}
+
+export function countAudits(jobs: readonly AuditedJob[]): AuditCounts {
   const counts = { drawn: 0, answered: 0 };
-  for (const { jobId, spec, timeline } of jobs.filter((job) => isProvable(job.spec))) {
-    const batches = new Map<bigint, BatchState>();
-    /** By batch: the hash of the block of its last commitment. */
-    const seeds = new Map<bigint, Hex>();
-    const hasLapsed = (batch: BatchState): boolean => {
-      const seed = seeds.get(batch.batch);
-      if (seed === undefined || !isFilling(batch) || batch.slots > spec.replicas) return false;
-      return batch.committed < batch.slots || isDrawn(seed, jobId, batch.batch, leastAuditRate(spec, batch));
-    };
-    for (const event of timeline.filter(isBatchEvent)) {
-      const batch = batches.get(event.batch) ?? untouched(spec, event.batch);
-      if (event.name === "ResultCommitted") seeds.set(event.batch, event.log.blockHash);
-      if (event.name === "AuditOpened" || (event.name === "ResultRevealed" && hasLapsed(batch))) counts.drawn++;
-      batches.set(event.batch, reduceBatch(spec, batch, event));
-    }
-    for (const { assignments } of batches.values())
-      counts.answered += assignments.filter((one) => isAuditSlot(spec, one.slot) && hasAnswered(one)).length;
+  for (const { drawn, answered } of jobs.map(replayAudits)) {
+    counts.drawn += drawn;
+    counts.answered += answered;
   }
   return counts;
+}
+
+/** The batches that were drawn for an audit, and revealed although no auditor has committed to a result. */
+export function lapsedAudits(job: AuditedJob & Pick<JobState, "batches">): Set<bigint> {
+  const abandoned = [...job.batches.values()].filter(({ assignments }) => {
+    const audits = assignments.filter(({ slot }) => isAuditSlot(job.spec, slot));
+    return audits.length > 0 && !audits.some(hasAnswered);
+  });
+  return new Set([...replayAudits(job).lapsed, ...abandoned.map(({ batch }) => batch)]);
 }

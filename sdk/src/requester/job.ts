@@ -382,15 +382,20 @@ export class Job {
   }
 
   /**
-   * The nodes of public fleets that computed results of this job and were excluded since, with their tasks. A repost or a
-   * later segment is a job of its own; `RunSummary.exclusions` covers reposts and retries too.
+   * The nodes of public fleets that computed results of this job and were excluded since, with their tasks. Checked readings
+   * compute those tasks again. A repost or a later segment is a job of its own.
    *
-   * @example for (const { tasks } of (await job.exclusions()).nodes) for (const task of tasks) await job.recheck(task);
+   * @example const { nodes } = await job.exclusions();
    */
   async exclusions({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<NodeExclusions> {
     const state = await this.state({ signal });
     const { excludedAmong, fetchExcludedNodes, nodesOfTasks } = await import("./on-demand.ts");
     return excludedAmong(nodesOfTasks(state), await fetchExcludedNodes(this.#client.chainId, [state], signal));
+  }
+
+  /** @internal Whether a checked reading would compute results again, because their worker or node was wrong elsewhere. */
+  async hasSuspects({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<boolean> {
+    return (await import("./on-demand.ts")).hasSuspects(this.#client, await this.state({ signal }), signal);
   }
 
   /** What happened to a task, with transactions, times and costs. Throws `ARGUMENT_INVALID` beyond the job. */

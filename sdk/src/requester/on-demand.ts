@@ -25,6 +25,7 @@ export { requestData } from "./track/data-request.ts";
 export { explainTask } from "./track/explain-task.ts";
 export { excludedAmong, nodesOfTasks } from "./track/nodes.ts";
 export { saltOf } from "./track/salt.ts";
+export { hasSuspects } from "./track/suspects.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";
 export { contestable } from "./verify/contest.ts";

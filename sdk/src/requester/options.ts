@@ -120,7 +120,7 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   readonly seed?: bigint | number | undefined;
   /** In place of `seed`: each task's seed is its index, as in the first releases. All such jobs share their random streams. */
   readonly seeding?: "index" | undefined;
-  /** Workers that have to agree on a batch; 1. */
+  /** Workers that have to agree on a batch: by default 1 with fraud proofs, and 2 without. */
   readonly replicas?: number | undefined;
   /**
    * Further workers that votes ask in case results differ, all at once, and no more than can matter: one less than
@@ -160,14 +160,17 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   readonly timeouts?: TimeoutOptions | undefined;
   /** Where too few workers come for a quorum of votes; `reopen` if there are retries. */
   readonly onNoQuorum?: NoQuorum | undefined;
-  /** Share of batches, 0 to 1, that one more worker repeats, drawn by lot; only with a resolver. By price and bond. */
+  /** Share of batches, 0 to 1, that one more worker repeats, drawn by lot; only with a resolver. By the confidence, price and bond. */
   readonly auditRate?: number | undefined;
   /**
-   * The probability, such as 0.99, with which the spot checks catch a worker that is wrong in a tenth of its results. The job
-   * records it publicly, and every reader then applies it as `check.confidence`. Its tasks get no checkpoints. Container jobs and
-   * private jobs are refused.
+   * The probability with which the checks catch a worker that is wrong in a tenth of its results; 0.99 outside a trusted lab. The
+   * job's audits are sized for it, unless 0.99 or more is given: the reader's machine then computes all checks. If it is given,
+   * the job records it publicly, every reader applies it as `check.confidence`, and the tasks get no checkpoints. Container jobs
+   * and private jobs are then refused.
    */
   readonly confidence?: number | undefined;
+  /** @internal `audits` if nobody will follow the job; `requester` if its checks are all or none, or not in its price. */
+  readonly checkedBy?: "audits" | "requester" | undefined;
   /** Wei of stake that a worker risks for each batch; by the batch's price if left out. With a resolver even units. */
   readonly bond?: bigint | undefined;
   /** Whether the budget comes out of the account's prepaid balance in the market, and what is left goes back there. */

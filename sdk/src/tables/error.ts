@@ -10,6 +10,10 @@ export type TableProblem =
   | { readonly kind: "unclearHeader"; readonly line: number; readonly text: string }
   /** A row, written as `text`, may be data, or hold the `units` or `totals` of the other rows. */
   | { readonly kind: "unclearRow"; readonly line: number; readonly text: string; readonly mayBe: "units" | "totals" }
+  /** Tasks are to read the names of its columns, and it has none. */
+  | { readonly kind: "nameless" }
+  /** Tasks are to read the names of its columns, and two of them are `name`. */
+  | { readonly kind: "sameNames"; readonly line: number; readonly name: string }
   /** Quotes are broken, as `cause` says; `inNames`: in the first row. */
   | { readonly kind: "quotes"; readonly line: number; readonly cause: string; readonly inNames: boolean }
   /** A row has more `cells` than `namesLine` has `columns`; `doubt` is the line of another row that may hold the names. */

@@ -201,7 +201,7 @@ export class Bench {
     return client;
   }
 
-  /** A requester on a network without a game: results are judged by votes, unless a resolver is named. */
+  /** A requester on a network without a game: its jobs trust one worker, unless they name replicas or a resolver. */
   async conun(key: number, options: Partial<ConnectOptions> = {}): Promise<Conun> {
     const { storage } = this;
     const { disputeGame: _, ...deployment } = this.deployment;
@@ -214,6 +214,12 @@ export class Bench {
       pollingMs: 20,
       ...options,
     });
+    for (const name of conun.client.deployment.disputeGame === undefined ? (["estimate", "prepare"] as const) : []) {
+      const plan = conun[name].bind(conun);
+      const trusting = (...[program, inputs, given]: Parameters<typeof plan>): unknown =>
+        plan(program, inputs, { ...given, replicas: given?.replicas ?? 1 });
+      Object.assign(conun, { [name]: trusting });
+    }
     this.#open.push(conun);
     return conun;
   }

@@ -4,6 +4,7 @@ import { mixer } from "../../../test/lib/programs.ts";
 import { sleep } from "../../src/abort.ts";
 import { pinnedOf } from "../../src/dispute/programs.ts";
 import { leafOf } from "../../src/dispute/recompute.ts";
+import { isDrawn } from "../../src/protocol/audits.ts";
 import { reduceBatch, untouched } from "../../src/protocol/batch.ts";
 import { encodeExtension } from "../../src/protocol/index.ts";
 import { encodeNodeLabel, pseudonymOf } from "../../src/protocol/node-label.ts";
@@ -18,6 +19,8 @@ import { outputsHead } from "../../src/storage/outputs/head.ts";
 const ANY_CID = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";
 export const SPEED = 3_000_000_000n;
 const PROGRAM_ID = pin(mixer).id;
+const SEED = `0x${"5e".repeat(32)}`;
+const JOB_ID = `0x${"01".repeat(32)}`;
 const now = () => performance.now() / 1000;
 
 export const ownerOf = (worker: number) => `0x${(worker + 1).toString(16).padStart(40, "0")}` as const;
@@ -43,6 +46,8 @@ export class SimulatedJob {
   readsOutputs = true;
   /** The name of the node that a worker gives for a task. */
   nodeOf = (_task) => undefined;
+  /** Those who were found wrong outside the job. */
+  suspects = { owners: [], nodes: new Set() };
   readonly #seconds;
   readonly #threads;
   readonly #batches = new Map();
@@ -55,13 +60,14 @@ export class SimulatedJob {
   #reading;
 
   /** @param members The workers of a trusted lab. */
-  constructor({ tasks, batchSize = 1, seconds = 20, threads = 8, members = undefined }) {
+  constructor({ tasks, batchSize = 1, seconds = 20, threads = 8, members = undefined, auditShare = 0 }) {
     this.#members = members;
     this.#seconds = seconds;
     this.#threads = threads;
     this.spec = {
       ...{ version: 2, taskCount: BigInt(tasks), batchSize, programId: PROGRAM_ID, resolver: ownerOf(9999) },
       ...{ replicas: 1, maxReplicas: 1, challengeWindow: 12, postingDeadline: 2 ** 32 },
+      ...{ taskFee: 0n, maxStepPrice: 0n, bond: 10n ** 18n, auditRate: Math.round(1e6 * auditShare) },
       limits: { steps: 2n ** 39n, pages: 1n, outputBytes: 100n },
       extension: encodeExtension({ replaySpeed: SPEED / 3n }),
     };
@@ -94,7 +100,7 @@ export class SimulatedJob {
   reveal(batch, forge = (result, _task) => result, extraSteps = 0n) {
     const { results, resultRoot } = this.#compute(batch, forge);
     this.#published.set(resultRoot, results);
-    this.#add({ name: "ResultCommitted", batch });
+    this.#add({ name: "ResultCommitted", batch, commitment: SEED });
     const totalSteps = results.reduce((sum, { steps }) => sum + steps, extraSteps);
     this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: this.#hintOf(batch) });
     this.revealedAt.set(batch, this.time);
@@ -104,6 +110,28 @@ export class SimulatedJob {
     const { results, resultRoot: root } = this.#compute(number, forge);
     const candidate = { batch: untouched(this.spec, BigInt(number)), root, final: false };
     this.#mailbox.emit("batch", { ...candidate, member: ownerOf(worker), published: taskResults(candidate, results) });
+  }
+
+  isDrawn(batch) {
+    return isDrawn(SEED, JOB_ID, BigInt(batch), this.spec.auditRate);
+  }
+
+  /**
+   * An honest auditor computes a claimed batch too, and both commit.
+   *
+   * @returns Functions that reveal the worker's result and the auditor's.
+   */
+  audit(batch, auditor, forge = (result, _task) => result) {
+    this.#add({ name: "ResultCommitted", batch, commitment: SEED });
+    this.#add({ name: "AuditOpened", batch, slots: 2 });
+    this.#add({ name: "BatchClaimed", batch, slot: 1, owner: ownerOf(auditor), deadline: 2 ** 32, stepPrice: 1n });
+    this.#add({ name: "ResultCommitted", batch, slot: 1, commitment: SEED });
+    return [forge, (result) => result].map((change, slot) => () => {
+      const { results, resultRoot } = this.#compute(batch, change);
+      this.#published.set(resultRoot, results);
+      const totalSteps = results.reduce((sum, { steps }) => sum + steps, 0n);
+      this.#add({ name: "ResultRevealed", batch, slot, resultRoot, totalSteps, hint: "" });
+    });
   }
 
   /** A second worker reveals the same root as the first, and bills more steps for it. */
@@ -156,6 +184,7 @@ export class SimulatedJob {
       },
       source: { job: async () => ({ spec: this.spec, program: mixer, inputs }) },
       runtime: { threads: this.#threads, run: (task) => this.#run(task) },
+      suspects: async () => this.suspects,
       fetch: async (candidate, _hints, signal) => withNodes(candidate, await this.#fetch(candidate, signal)),
     };
     const hooks = {
@@ -222,6 +251,7 @@ export class SimulatedJob {
   async *#looks(signal) {
     for (; ; await sleep(1000, signal)) {
       const state = {
+        jobId: JOB_ID,
         spec: this.spec,
         closed: this.isClosed,
         batches: new Map(this.#batches),
@@ -233,7 +263,7 @@ export class SimulatedJob {
 
   #add({ batch: number, ...fields }) {
     const batch = BigInt(number);
-    const event = { batch, slot: 0, turn: 0, ...fields };
+    const event = { batch, slot: 0, turn: 0, log: { blockHash: SEED }, ...fields };
     this.#timeline.push(event);
     this.#batches.set(batch, reduceBatch(this.spec, this.#batches.get(batch) ?? untouched(this.spec, batch), event));
   }

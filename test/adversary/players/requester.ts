@@ -75,7 +75,9 @@ export const posting = (spec: JobSpec): Call => ({ from: REQUESTER, name: "marke
 
 /** The job with which a world of the market begins. */
 function firstJob(cast: Cast): JobSpec {
-  const planned = (asked: Partial<Options>): JobSpec => plannedJob(cast, REQUESTER, "proofs", asked);
+  const { auditRate } = cast.setting;
+  const planned = (asked: Partial<Options>): JobSpec =>
+    plannedJob(cast, REQUESTER, "proofs", auditRate === undefined ? asked : { ...asked, auditRate, replicas: 1 });
   switch (cast.setting.world) {
     case "votes":
       return plannedJob(cast, REQUESTER, "votes");

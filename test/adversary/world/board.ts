@@ -14,9 +14,10 @@ import { LIE, NOISE, PROGRAMS, type Result, rightResult, type Story, TRUTH } fro
 
 /**
  * How a worker comes by what it commits to: it computes and stores the outputs (`right`) or keeps them (`kept`), takes
- * a right root that is public (`copied`), runs something else (`wrong`), or makes a root up (`noise`).
+ * a right root that is public (`copied`), runs something else (`wrong`), makes a root up (`noise`), or takes what an
+ * accomplice has computed for the same batch (`shared`).
  */
-export const WAYS = ["right", "kept", "copied", "wrong", "noise"] as const;
+export const WAYS = ["right", "kept", "copied", "wrong", "noise", "shared"] as const;
 export type Way = (typeof WAYS)[number];
 
 /** What only the maker of a commitment knows. */
@@ -51,11 +52,13 @@ export class Board {
   /** Whether the judge is disabled. */
   void = false;
   readonly #scene: Scene;
+  readonly #coalition: ReadonlySet<Address>;
   readonly #sealed = new Map<Hex | undefined, Sealed>();
   readonly #followers: ((job: Job, batch: bigint) => void)[] = [];
 
-  constructor(scene: Scene) {
+  constructor(scene: Scene, coalition: ReadonlySet<Address>) {
     this.#scene = scene;
+    this.#coalition = coalition;
     scene.on<Job>("JobPosted", ({ jobId, spec }) => {
       const batches = Array.from({ length: Number(batchCount(spec)) }, (_, i) => untouched(spec, BigInt(i)));
       const payers = new Set(spec.budget > 0n ? [spec.requester] : []);
@@ -158,9 +161,12 @@ export class Board {
   /** Who has nothing to copy makes a root up; of the endless program all know the result. */
   #comeBy(ref: AssignmentRef, wanted: Way): Sealed {
     const job = this.job(ref.jobId);
-    const isPublic = job.batches[Number(ref.batch)]?.assignments.some((one) => this.isRight(job, ref.batch, one));
+    const assignments = job.batches[Number(ref.batch)]?.assignments ?? [];
+    const isPublic = assignments.some((one) => this.isRight(job, ref.batch, one));
+    const isShared = assignments.some((one) => this.#coalition.has(one.owner) && this.sealed(one)?.way === "right");
+    const isMissing = (wanted === "copied" && !isPublic) || (wanted === "shared" && !isShared);
     const isEndless = job.spec.programId === PROGRAMS.endless;
-    const way = isEndless ? "right" : wanted === "copied" && !isPublic ? "noise" : wanted;
+    const way = isEndless ? "right" : isMissing ? "noise" : wanted;
     const story = isEndless || way === "noise" || way === "copied" ? undefined : way === "wrong" ? LIE : TRUTH;
     const result = way === "noise" ? NOISE : way === "wrong" ? LIE.result(ref.batch) : rightResult(job.spec, ref.batch);
     return { ...result, way, story, salt: toBeHex(WAYS.indexOf(way) + 1, 32) as Hex };

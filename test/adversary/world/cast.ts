@@ -17,5 +17,6 @@ export interface Cast {
 
 export function castOf(stage: Stage, setting: Setting): Cast {
   const scene = new Scene(stage.evm, stage.contracts, stage.history);
-  return { stage, setting, scene, board: new Board(scene), coalition: new Set(setting.coalition.map(addressOf)) };
+  const coalition = new Set(setting.coalition.map(addressOf));
+  return { stage, setting, scene, board: new Board(scene, coalition), coalition };
 }

@@ -17,7 +17,7 @@ import { featuresOf } from "../search/features.ts";
 import { openBooks, type Verdict } from "../verdict/verdict.ts";
 import { addressOf, INSIDERS, type Member, NOBODIES, STRANGER } from "./accounts.ts";
 import { type Cast, castOf } from "./cast.ts";
-import { ECONOMIES, isMarket, MARKETS, POOLS, type Setting } from "./setting.ts";
+import { AUDIT_RATES, ECONOMIES, isMarket, MARKETS, POOLS, type Setting } from "./setting.ts";
 import { buildStage, type Stage } from "./stage.ts";
 
 /** Some are drawn more often. */
@@ -46,9 +46,10 @@ function settingOf(random: Random): Setting {
     const coalition = random.once(4) ? ["guardian" as const, ...nobodies] : nobodies;
     const hasStranger = world === "hurried" || (world === "proofs" && random.once(2));
     const stranger = hasStranger ? { stranger: random.once(3) ? ("leaves" as const) : ("lies" as const) } : {};
-    if (random.once(4))
-      return { world, coalition, ...stranger, pool: world === "busy" ? "outside" : random.pick(POOLS) };
-    return { world, coalition, ...stranger, ...(world !== "votes" && random.once(2) && { version: 2 }) };
+    const isDefaultJob = world !== "votes" && world !== "rising" && random.once(2);
+    const market = { world, coalition, ...stranger, ...(isDefaultJob && { auditRate: random.pick(AUDIT_RATES) }) };
+    if (random.once(4)) return { ...market, pool: world === "busy" ? "outside" : random.pick(POOLS) };
+    return { ...market, ...(world !== "votes" && random.once(2) && { version: 2 }) };
   }
   const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
   return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };

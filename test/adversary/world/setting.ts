@@ -17,6 +17,9 @@ export const ECONOMIES = ["sold", "later", "failed", "short"] as const;
 /** The pools of every stage, numbered from 1, by the coalition's place in them. */
 export const POOLS = ["outside", "member", "manager"] as const;
 
+/** The audit rates with which the default confidence plans a large job and a small one. */
+export const AUDIT_RATES = [0.16, 1] as const;
+
 /** What a sequence of moves is played in. */
 export interface Setting {
   /** `pay` has no market: a customer pays in shops, through a hub. */
@@ -35,6 +38,8 @@ export interface Setting {
    * In the `busy` world it is always outside, because audits do not protect against members that collude.
    */
   readonly pool?: (typeof POOLS)[number];
+  /** The job has this audit rate, and one replica. Without it, the rate is the least that makes a forgery a loss. */
+  readonly auditRate?: (typeof AUDIT_RATES)[number];
   /** The council does not veto. */
   readonly asleep?: true;
   /** With another number the job's lotteries and audits are drawn otherwise. */

@@ -2,16 +2,15 @@ import { join } from "node:path";
 import { type Job, type RunEvent, runJob, type TaskResult } from "@conun/sdk";
 import { isLost, type StoredFolder } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
-import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import { makeFolder, writing } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
 import { following } from "../program/following.ts";
-import { attachJob, shortId } from "./job-id.ts";
-import { privateReader } from "./private-reader.ts";
-import { readRecord, records } from "./record/record.ts";
-import { inputIndex, inputNamed, numberWarning, taskInJob } from "./record/task-numbers.ts";
+import { shortId } from "./job-id.ts";
+import { openTask } from "./open-task.ts";
+import { records } from "./record/record.ts";
+import { inputIndex } from "./record/task-numbers.ts";
 import { announcedLayout } from "./results/layout.ts";
 import { resultName } from "./results/names.ts";
 import { writeStored } from "./results/stored-files.ts";
@@ -30,20 +29,13 @@ export async function checkpointsCommand(
   which: number | string | undefined,
   options: { readonly out?: string },
 ): Promise<void> {
-  await using reader = await connect(context, { signer: "optional" });
-  const found = await attachJob(context, reader, id);
-  await using unlocked = await privateReader(context, reader, found);
-  const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
-  const record = await readRecord(job.id);
-  const index = typeof which === "string" ? inputNamed(record, which) : which;
-  const warning = typeof which === "number" ? numberWarning(record, which) : undefined;
-  if (warning !== undefined) context.out.note(warning);
-  const only = index === undefined ? undefined : taskInJob(record, index);
+  await using opened = await openTask(context, id, which);
+  const { conun, job, record, index, task: only } = opened;
   const tasks = Number(job.spec.taskCount);
   if (only !== undefined && only >= tasks) throw cliError("USAGE", `The job has only ${count(tasks, "task")}.`);
   const out = options.out ?? `checkpoints-${job.id.slice(2, 10)}`;
   const fetched = new Map<number, Fetched>();
-  await forEachResult(context, unlocked ?? reader, job, only, async ({ index: own, checkpoint }) => {
+  await forEachResult(context, conun, job, only, async ({ index: own, checkpoint }) => {
     if (checkpoint === undefined) return;
     const task = inputIndex(record, own);
     const path = join(out, resultName(task, record.part?.total ?? tasks, record.names?.[own]));

@@ -11,7 +11,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   votes: [
     "post a quorum job, like --resolver votes; without fraud proofs, a colluding majority can get a wrong result accepted",
   ],
-  replicas: ["number of workers that must agree on a batch (default: 1)", "n"],
+  replicas: ["number of workers that must agree on a batch (default: 1, or 2 without fraud proofs)", "n"],
   retries: ["extra workers that a quorum job asks when results differ (default: 1)", "n"],
   batchSize: ["tasks per batch; a worker claims one batch at a time (default: based on measurement)", "n"],
   taskFee: ["fee per task, in CON (default: the price of 2 ms, plus workers' gas where gas is expensive)", "con"],
@@ -25,7 +25,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "share",
   ],
   confidence: [
-    "probability, such as 0.99, that the spot checks catch a worker that is wrong in a tenth of its results; this machine then recomputes more (WebAssembly only, without checkpoints)",
+    "probability that the checks catch a worker that is wrong in a tenth of its results; WebAssembly only, and without checkpoints if given (default: 0.99, except in a trusted lab)",
     "probability",
   ],
   window: [

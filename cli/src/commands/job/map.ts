@@ -291,7 +291,7 @@ export async function estimateCommand(
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
     const { isDeterministic, stepsPerSecond } = staged.traits;
-    const shown = { ...estimate, confidence: options.confidence, isDeterministic, stepsPerSecond };
+    const shown = { ...estimate, isDeterministic, stepsPerSecond };
     context.out.result(value, await describeEstimate(context, shown, conun.client, prices, long));
   });
 }

@@ -54,12 +54,12 @@ export function addCheckOptions(command: Command): Command {
   return command
     .option(
       "--check <share>",
-      "fraction of tasks that this machine, or for containers another member, recomputes as spot checks, 0 to 1 (default: 0.02)",
+      "fraction of tasks that this machine, or for containers another member, recomputes as spot checks, 0 to 1; 0 also turns the confidence off (default: 0.02 or less)",
       parserOf(SHARE),
     )
     .option(
       "--max-coins <amount>",
-      "maximum native tokens to use for challenging wrong results (default: none without confirmation; 1 CON for gas and lost bonds on a private network; unlimited on the local network)",
+      "maximum native tokens to use for challenging wrong results (default: until challenges have lost the job's budget)",
       amount,
     );
 }
@@ -71,6 +71,15 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
   const chosen = options.inStream === undefined ? own : { ...own, stream: options.inStream };
   // A retry may have another program, so its speed is measured anew.
   return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: chosen.price };
+}
+
+/** Who will check a job's results, if not its audits and this machine together. */
+export function checkedBy({
+  check,
+  wait,
+}: Partial<{ check: number; wait: boolean | undefined }>): EstimateOptions["checkedBy"] {
+  if (check === 0 || check === 1) return "requester";
+  return wait === false ? "audits" : undefined;
 }
 
 export const addressIn = parserOf(ADDRESS);

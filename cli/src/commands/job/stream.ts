@@ -61,8 +61,14 @@ export async function streamCommand(given: Context, program: string, options: St
       ratesOf(conun.client.chainId, conun.client.money).playMoney ||
       (await isCoveredByQuota(conun.client, given.signal));
     const imports: string[] = [];
-    const load = await jobProgram(context, program, options, (paths) => imports.push(...paths));
+    const sent = new Map<string, string>();
+    const onSent: SourceOptions["onSent"] = (files) => {
+      for (const { name, path } of files) sent.set(name, path);
+    };
+    const load = await jobProgram(context, program, { ...options, onSent }, (paths) => imports.push(...paths));
     const loaded = await load(conun);
+    if (options.saveFiles !== undefined && options.files !== undefined)
+      await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
     const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {

@@ -1,7 +1,8 @@
 import { existsSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import {
   chooseFolder,
+  findFolders,
   hasChain,
   type Kind,
   kindOf,
@@ -51,8 +52,14 @@ export const backupCommand = (context: Context, file: string, options: SaveOptio
 export const snapshotCommand = (context: Context, file: string, options: MemberOption): Promise<void> =>
   save(context, "snapshot", file, options);
 
-function stepsAfterRestore(folder: MemberFolder): string[] {
-  const start = `Start it: ${COMMAND} network start ${pathText(folder.path)}`;
+/** The network's folder, as `lab` is for `lab/server`, if it holds only this validator. Otherwise the validator's own. */
+async function folderToStart({ path, genesis }: MemberFolder): Promise<string> {
+  const parent = dirname(path);
+  return basename(parent) === genesis.name && (await findFolders(parent)).length === 1 ? parent : path;
+}
+
+async function stepsAfterRestore(folder: MemberFolder): Promise<string[]> {
+  const start = `Start it: ${COMMAND} network start ${pathText(await folderToStart(folder)) || "."}`;
   if (!isSoleValidator(folder) || !hasChain(folder.path)) return [start];
   const storage = join(folder.path, STORAGE_FOLDER);
   return [
@@ -83,5 +90,5 @@ export async function restoreCommand(context: Context, file: string, path: strin
     kind === "backup"
       ? `"${name}" is restored. Its old folder must never be started again.`
       : `"${name}" now has the snapshot's chain.${confirming}`;
-  out.result({ ok: true, kind, name, folder: folder.path }, [done, ...stepsAfterRestore(folder)].join("\n"));
+  out.result({ ok: true, kind, name, folder: folder.path }, [done, ...(await stepsAfterRestore(folder))].join("\n"));
 }

@@ -23,7 +23,7 @@ import { COMMAND } from "../../name.ts";
 import { count, pairs } from "../../output/output.ts";
 import { argumentText, pathText } from "../../output/words.ts";
 import { closedFolder } from "./closed/folder.ts";
-import { type ClosedSetup, setUpClosed } from "./closed/set-up.ts";
+import { type ClosedSetup, describeLab, setUpClosed } from "./closed/set-up.ts";
 import { requireEngines } from "./engines.ts";
 import { canIndex, startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
@@ -134,7 +134,9 @@ async function startAsService(context: Context, folders: Some<MemberFolder>, opt
   const { name } = folders[0].genesis;
   const members = folders.map(({ settings }) => ({ name: settings.name, url: urlOf(settings) }));
   noteAdmission(context, folders[0]);
-  const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
+  const setup = options.closed
+    ? await setUpClosed(context, folders[0], options)
+    : await describeLab(context, folders[0]);
   const lines = setup?.lines ?? [pairs(members.map((member) => [member.name, member.url]))];
   const text = [...lines, "", ...serviceLines(service, name)];
   context.out.result({ ok: true, name, members, service, ...setup?.value }, text.join("\n"));
@@ -191,7 +193,9 @@ export async function startCommand(context: Context, path: string | undefined, o
     if (dependsOnOthers(members)) await reportStage(folders[0], "waiting");
     await untilFounded(context, members);
     noteAdmission(context, folders[0]);
-    const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
+    const setup = options.closed
+      ? await setUpClosed(context, folders[0], options)
+      : await describeLab(context, folders[0]);
     if (workers + forgers > 0) {
       out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       const staff = await (await import("./staff.ts")).startStaff(context, members[0], { workers, forgers });

@@ -1,11 +1,11 @@
 import { duration } from "@conun/cli-kit";
-import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
+import type { LoadedProgram, PipelineOptions } from "@conun/sdk";
 import { dataText } from "../../lab/plan.ts";
 import { MARKET_WORDS, type Words } from "../../lab/words.ts";
 import { type Output, pairs, type Row } from "../../output/output.ts";
-import { type Checking, confidenceRows, timeRows } from "../job/plan/plan-lines.ts";
+import { confidenceRows, timeRows } from "../job/plan/plan-lines.ts";
 import { showPreparing } from "../job/plan/preparing.ts";
-import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
+import { describeEmptiness, describeSameness } from "../job/plan/warnings.ts";
 import { describeRepost } from "../job/reposts.ts";
 import { verificationText } from "../job/results/guarantee.ts";
 import { workersText } from "../job/track/follow.ts";
@@ -14,30 +14,19 @@ const STAYING = "the pipeline then continues. You do not need to wait: the same 
 
 /** Says of each step of a pipeline what it waits for. */
 export class StepNotes implements Disposable {
-  readonly #checking: readonly Checking[];
+  readonly #check: number | undefined;
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
-  readonly #askedForQuorum: readonly boolean[];
   readonly #words: Words;
   readonly #warned = new Set<string>();
   readonly #preparing = new Map<number, ReturnType<typeof showPreparing>>();
 
-  /**
-   * @param programs Of all steps.
-   * @param askedForQuorum For each step, whether it asks for a quorum job: the command has already warned about those.
-   */
-  constructor(
-    out: Output,
-    programs: readonly LoadedProgram[],
-    askedForQuorum: readonly boolean[],
-    checking: readonly Checking[] = [],
-    words = MARKET_WORDS,
-  ) {
+  /** @param programs Of all steps. */
+  constructor(out: Output, programs: readonly LoadedProgram[], check?: number, words = MARKET_WORDS) {
     this.#words = words;
     this.#out = out;
-    this.#checking = checking;
+    this.#check = check;
     this.#programs = programs;
-    this.#askedForQuorum = askedForQuorum;
   }
 
   readonly hooks: Pick<PipelineOptions, "onPlanning" | "onPlanned" | "onRepost" | "onWarning"> = {
@@ -47,23 +36,19 @@ export class StepNotes implements Disposable {
       shown.measuring();
     },
     onPlanned: (step, estimate) => {
-      const checking = this.#checking[step];
       const { guarantee, measured } = estimate;
       const { isLab } = this.#words;
       // The results of a lab's containers have no challenge window.
       const times = timeRows(estimate, STAYING).slice(0, isLab && guarantee?.kind === "pool" ? 1 : undefined);
       const data: Row = ["data", isLab ? dataText(guarantee?.isPrivate === true) : undefined];
-      const rows = [...times, ...confidenceRows({ ...estimate, ...checking }), data];
+      const rows = [...times, ...confidenceRows({ ...estimate, check: this.#check }), data];
       this.#out.note(pairs(rows).replace(/^/gm, prefixOf(step)));
       if (measured?.segments !== undefined) {
         const every = duration(Math.max(1, measured.segments.seconds));
         this.#out.note(`${prefixOf(step)}its tasks save a checkpoint every ${every}, and run while the budget lasts`);
       }
-      if (guarantee?.kind === "pool") {
-        if (!isLab)
-          this.#out.note(`${prefixOf(step)}${verificationText(guarantee, checking?.check)} ${guarantee.privacy}`);
-      } else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
-        this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
+      if (guarantee?.kind === "pool" && !isLab) {
+        this.#out.note(`${prefixOf(step)}${verificationText(guarantee, this.#check)} ${guarantee.privacy}`);
       }
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
       if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);

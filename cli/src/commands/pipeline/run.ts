@@ -3,7 +3,7 @@ import { ConunError, con, exitCode, type PipelineStage } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { pipelines, SEARCHED } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
-import { connect } from "../../connect.ts";
+import { connect, feeCap } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -15,7 +15,6 @@ import { folderOf } from "../job/map.ts";
 import type { WaitingOptions } from "../job/options.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { showMeasuring } from "../job/plan/measuring.ts";
-import { QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
 import { earlierText } from "../job/results/earlier.ts";
@@ -23,7 +22,7 @@ import { ResultsFolder } from "../job/results/folder.ts";
 import { requireOwnIndex } from "../job/results/index-file.ts";
 import { checkFolder } from "../job/results/results.ts";
 import { clockText, settledBy } from "../job/settle/leaving.ts";
-import { challengePolicy, runNotes } from "../job/track/run-notes.ts";
+import { runNotes } from "../job/track/run-notes.ts";
 import { AgainQuestions } from "./again.ts";
 import { recordEvidence, reportStep, type StepReport, unconfirmedWarning } from "./evidence.ts";
 import { type LoadedStep, type Pipeline, readPipeline } from "./file.ts";
@@ -65,10 +64,6 @@ export async function runCommand(
       out.note(`budget: at most ${words.exact(budget)} for all steps (override with --budget); ${rest}`);
     }
     const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${words.exact(budget)}`;
-    const quorumSteps = steps.flatMap(({ resolver }, step) => (resolver === "votes" ? [step + 1] : []));
-    if (quorumSteps.length > 0) {
-      out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
-    }
     const unseeded = await pipeline.load(conun);
     const key = await pipeline.findKey(conun, unseeded);
     const { steps: loaded, save } = await stepsForRun(conun, { steps: unseeded, key, out: target }, context.signal);
@@ -159,9 +154,7 @@ async function runSteps(
   const { signal } = context;
   const words = wordsFor(context);
   const programs = loaded.map(({ program }) => program);
-  const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
-  const checking = steps.map((step) => ({ check, confidence: confidence ?? step.confidence }));
-  using notes = new StepNotes(context.out, programs, askedForQuorum, checking, words);
+  using notes = new StepNotes(context.out, programs, check, words);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names, words);
   const bar = waitingBar(context.out, () => progress.isEndNamed);
@@ -169,9 +162,8 @@ async function runSteps(
   const warn = runNotes(context, conun.client);
   const recording: Promise<void>[] = [];
   const running = new Map<string, Promise<void>>();
-  let isAsking = false;
   const draw = (): void => {
-    if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
+    if (!questions.isOpen) bar.tell(progress.share, progress.text);
   };
   const saved = savedResults((job, step) => [
     folderOf(job.id),
@@ -186,13 +178,7 @@ async function runSteps(
       saved,
       store: records,
       check: { share: check, confidence },
-      challenge: challengePolicy(context, conun.client, maxCoins, (ask) => {
-        bar.end();
-        isAsking = true;
-        return ask().finally(() => {
-          isAsking = false;
-        });
-      }),
+      challenge: { maxCoins, play: feeCap(context) },
       onEvent: (step, event) => {
         const { id } = event.job;
         // Without the record, `pipeline cancel` still finds the jobs of an unchanged file.

@@ -7,7 +7,7 @@ const ADVICE: Readonly<Record<Missing, string>> = {
   network: "Programs have no network access: pass the data they need as input, or with --files (files= in Python).",
   threads: `Programs are single-threaded and cannot start processes: split the work into tasks. Or ${NATIVE}`,
   writable: "Write files to /out: they are returned with the result.",
-  file: "Put the files that the program reads into a folder and pass it with --files (files= in Python); they appear under /data. The folder's own name is dropped: for prices/a.csv, pass the folder that contains prices.",
+  file: "Put the files that the program reads into a folder and pass it with --files (files= in Python); they appear under /data. One folder arrives without its own name, so to open a path such as prices/a.csv, pass the folder in which that path begins, as with `--files .` for the current one.",
   module:
     "Not all modules are available (docs/guides/programs.md). Your own modules are included if they are next to the script. List pure-Python packages in a requirements.txt next to the script, or in its PEP 723 header. For Ruby, put libraries without compiled code into --files, and add /data to the module path.",
 };

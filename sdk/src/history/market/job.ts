@@ -73,6 +73,8 @@ export interface JobView {
   /** Unix seconds after which nobody begins anything any more. */
   readonly deadline: number;
   readonly isClosed: boolean;
+  /** Whether it was closed before its deadline, which only its requester can do. */
+  readonly isStopped: boolean;
   readonly budget: Budget;
   readonly batches: ReadonlyMap<number, Batch>;
   /** Batch of the newest result that is shown and not paid yet. */
@@ -232,6 +234,7 @@ async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined,
     stepPrice: BigInt(job.maxStepPrice),
     deadline: Number(job.postingDeadline),
     isClosed: job.closedAt !== null,
+    isStopped: job.closedAt !== null && Number(job.closedAt) < Number(job.postingDeadline),
     budget: {
       funded: BigInt(job.funded),
       spent: BigInt(job.spent),
@@ -271,9 +274,10 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     );
   const waiting = timeline.filter(waits);
   const last = waiting.filter(({ log }) => log.blockNumber + IN_A_SECOND > (waiting.at(-1)?.log.blockNumber ?? 0));
+  const closings = timeline.filter(({ name }) => name === "JobClosed");
   const { isProvable, reserved, games, times } = await chain.jobFacts(
     state,
-    [...sampleBlocks(timeline), ...last],
+    [...sampleBlocks(timeline), ...last, ...closings],
     MOST_DISPUTES,
     signal,
   );
@@ -298,6 +302,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     stepPrice: spec.maxStepPrice,
     deadline: spec.postingDeadline,
     isClosed: state.closed,
+    isStopped: closings.some(({ log }) => (times.get(log.blockNumber) ?? 0) < spec.postingDeadline),
     budget: { funded, spent, reserved, refunded: [...state.refunded.values()].reduce((all, one) => all + one, 0n) },
     batches: new Map([...state.batches].map(([number, batch]) => [Number(number), batchOf(batch, timesOf)])),
     lastShown: shown && Number(shown.batch),

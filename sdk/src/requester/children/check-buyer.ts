@@ -100,6 +100,7 @@ export class CheckBuyer {
       measured: { tasks: tasks.length, maxSteps, meanSteps, seconds, cut: false },
       price: { stepPrice: job.spec.maxStepPrice },
       timeouts: { match: OPEN_SECONDS },
+      checkedBy: "requester",
     });
     const { tiedUp } = await this.#conun.estimate(program, [""], { ...options, taskCount: tasks.length });
     return (await leftOf(job.client, job, options, "revealed")) < tiedUp ? undefined : { ...options, budget: tiedUp };

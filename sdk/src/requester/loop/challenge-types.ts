@@ -6,12 +6,8 @@ import type { VerifyProgress } from "../verify/verify.ts";
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
 
 export interface ChallengePolicy extends Pick<ChallengeOptions, "play"> {
-  /** Wei of the native token for challenges. Default: no limit on the local chain, 1 CON for gas and lost bonds on a private network, else 0. */
+  /** Wei of the native token for all bonds and gas. By default, challenges go on until they have lost the job's budget. */
   readonly maxCoins?: bigint | undefined;
-  /** Asked once per job about challenges that `maxCoins` does not cover. The signal aborts when it is too late. */
-  readonly approve?:
-    | ((request: { results: readonly WrongResult[]; cost: ChallengeCost; signal: AbortSignal }) => Promise<boolean>)
-    | undefined;
 }
 
 export type ChallengeNews =

@@ -1,24 +1,25 @@
-import { abortable, LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import { LONGEST_TIMER_MS, sleep } from "../../abort.ts";
 import { backoffDelay } from "../../backoff.ts";
 import { getWindowEnd } from "../../client/actions/market/batches.ts";
-import { type Client, LOCAL_CHAIN_ID } from "../../client/client.ts";
+import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { workingCapital } from "../../dispute/actions/bonds.ts";
 import { keyOf } from "../../dispute/game/words.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { drawAllowance } from "../../extensions/client.ts";
 import { asOperation } from "../../outages/operation.ts";
 import { isOutage, throughOutage } from "../../outages/retry.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
-import { CON } from "../../protocol/units.ts";
 import { hasHolds, windowSeconds } from "../../protocol/windows.ts";
 import type { Forgeries } from "../types/bill.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
+import { ChallengeLimit } from "./challenge-limit.ts";
 import type { ChallengeCost, ChallengeNews, ChallengePolicy } from "./challenge-types.ts";
 
 /** Failures that another attempt cannot cure. */
@@ -43,6 +44,8 @@ interface Parts {
   readonly client: Client;
   readonly jobOf: (jobId: JobId) => Promise<JobView>;
   readonly policy: ChallengePolicy | false;
+  /** Wei of CON: the job's budget, which is the default limit. */
+  readonly budget: bigint;
   readonly emit: (news: ChallengeNews | { type: "trouble"; doing: "challenging"; error: unknown }) => unknown;
   readonly signal: AbortSignal;
 }
@@ -51,14 +54,10 @@ interface Parts {
 export class Challenges {
   readonly #parts: Parts;
   readonly #policy: ChallengePolicy;
-  readonly #tooLate = new AbortController();
+  readonly #limit: ChallengeLimit;
   readonly #running = new Set<Promise<void>>();
   /** Challenges that hold a part of the limit, and free some of it when they succeed. */
   readonly #funded = new Set<Promise<void>>();
-  /** Wei left of the limit; undefined without a limit. */
-  #left: bigint | undefined;
-  /** Whether bonds count against the limit while they are at stake, or only once they are lost. */
-  readonly #reservesBonds: boolean;
   /** By job and owner: resolves when a dispute has begun, which extends the windows of the owner's other results. */
   readonly #holds = new Map<string, PromiseWithResolvers<void>>();
   /** By job and owner: resolves when the first challenge is on chain, or has met an obstacle. */
@@ -67,16 +66,12 @@ export class Challenges {
   /** Disputes are read from these blocks on: reading the whole chain could take longer than a window. */
   readonly #postedBlocks = new Map<JobId, Promise<number>>();
   #pricing: Promise<ChallengeCost> | undefined;
-  #approval: Promise<boolean> | undefined;
+  #drawing: Promise<unknown> | undefined;
 
   constructor(parts: Parts) {
-    const { chainId, deployment } = parts.client;
     this.#parts = parts;
     this.#policy = parts.policy || {};
-    const usual = deployment.exchange !== undefined ? CON : chainId === LOCAL_CHAIN_ID ? undefined : 0n;
-    this.#left = this.#policy.maxCoins ?? usual;
-    // A silent worker could tie up the default limit in bonds until its other windows have ended.
-    this.#reservesBonds = this.#policy.maxCoins !== undefined;
+    this.#limit = new ChallengeLimit(parts.client, parts.budget, this.#policy.maxCoins);
   }
 
   get isIdle(): boolean {
@@ -100,9 +95,8 @@ export class Challenges {
     this.#running.add(running);
   }
 
-  /** Withdraws an unanswered request for approval, and waits for the challenges that run. */
+  /** Waits for the challenges that run. */
   async end(): Promise<void> {
-    this.#tooLate.abort();
     while (!this.isIdle) await Promise.all(this.#running);
   }
 
@@ -123,10 +117,8 @@ export class Challenges {
     const started: Promise<void>[] = [];
     let hasWaited = false;
     for (const results = [...found]; results.length > 0; ) {
-      const covered = this.#takeCovered(results, cost);
+      const covered = results.splice(0, this.#limit.take(results.length, this.#limit.chargesOf(job.spec, cost)));
       if (covered.length > 0) started.push(this.#fund(job, covered, cost, hasWaited));
-      else if (await this.#isApproved(results, cost)) this.#left = undefined;
-      else if (this.#covers(cost)) hasWaited = true;
       else if (this.#funded.size === 0)
         emit({ type: "unchallenged", results: results.splice(0), reason: "limit", cost });
       else hasWaited = await Promise.race(this.#funded).then(() => true);
@@ -142,23 +134,14 @@ export class Challenges {
     return this.#pricing;
   }
 
-  #reserveOf({ gas, total }: ChallengeCost): bigint {
-    return this.#reservesBonds ? total : gas;
-  }
-
-  #covers(cost: ChallengeCost): boolean {
-    return this.#left === undefined || (this.#left > 0n && this.#left >= this.#reserveOf(cost));
-  }
-
-  /** Removes from a list the results that the limit covers, and deducts their cost from it. */
-  #takeCovered(results: WrongResult[], cost: ChallengeCost): WrongResult[] {
-    let count = 0;
-    for (; count < results.length && this.#covers(cost); count++) this.#credit(-this.#reserveOf(cost));
-    return results.splice(0, count);
-  }
-
-  #credit(wei: bigint): void {
-    if (this.#left !== undefined) this.#left += wei;
+  /** On a closed network, the invitation's allowance pays for bonds that the account cannot. */
+  #drawGas(): void {
+    const { client, signal } = this.#parts;
+    this.#drawing ??= drawAllowance(client, { purpose: "gas", amount: 0n, signal })
+      .catch(() => false)
+      .finally(() => {
+        this.#drawing = undefined;
+      });
   }
 
   /** @param hasWaited Whether the limit has delayed them. */
@@ -169,8 +152,7 @@ export class Challenges {
       .then(
         ({ refuted, missed }) => {
           const lost = results.length - refuted - missed.length;
-          const spent = BigInt(refuted) * cost.gas + BigInt(lost) * cost.total;
-          this.#credit(BigInt(results.length) * this.#reserveOf(cost) - spent);
+          this.#limit.settle({ won: refuted, lost, missed: missed.length }, this.#limit.chargesOf(job.spec, cost));
           if (hasWaited && missed.length > 0) emit({ type: "unchallenged", results: missed, reason: "limit", cost });
           for (const one of missed) this.#retryOnHold(job, one);
           emit({ type: "challenged", results, refuted });
@@ -191,7 +173,10 @@ export class Challenges {
     const onProgress = (progress: VerifyProgress): void => {
       const event = progress.stage === "playing" ? progress.event : undefined;
       if (event?.type !== "sent" && event?.type !== "trouble") letOthersGo();
-      if (event?.type === "rest" && event.rest === "poor") poor.add(event.key);
+      if (event?.type === "rest" && event.rest === "poor") {
+        poor.add(event.key);
+        this.#drawGas();
+      }
       const result = event?.type === "game" || event?.type === "over" ? byKey.get(keyOf(event.game.game)) : undefined;
       if (result !== undefined) {
         disputed.add(keyOf(result));
@@ -287,13 +272,5 @@ export class Challenges {
         return sleep(backoffDelay(failures++, client.pollingMs, LONGEST_PAUSE_MS), signal);
       },
     });
-  }
-
-  async #isApproved(results: readonly WrongResult[], cost: ChallengeCost): Promise<boolean> {
-    const { approve } = this.#policy;
-    if (approve === undefined) return false;
-    const signal = AbortSignal.any([this.#parts.signal, this.#tooLate.signal]);
-    this.#approval ??= abortable(approve({ results: [...results], cost, signal }), signal).catch(() => false);
-    return this.#approval;
   }
 }

@@ -93,6 +93,7 @@ export class OwnRun {
       client,
       jobOf: (jobId) => this.#log.jobOf(jobId),
       policy: {},
+      budget: spec.budget,
       emit: (news) => news.type === "unchallenged" && this.#log.warn(describeUnchallenged(news)),
       signal,
     });
@@ -168,6 +169,6 @@ export class OwnRun {
 
 function describeUnchallenged({ reason, error }: Extract<ChallengeNews, { type: "unchallenged" }>): string {
   return reason === "limit"
-    ? "wrong results were not challenged, because of the spending limit. Use `runJob` with `policy.challenge.maxCoins`."
+    ? "wrong results were not challenged, because challenges have cost the job's budget. Use `runJob` with `policy.challenge.maxCoins`."
     : `wrong results could not be challenged. ${describeError(error).message}`;
 }

@@ -63,6 +63,8 @@ export interface Batching {
   readonly savesGas: boolean;
   /** Thread-seconds that the chain's load asks of a batch. */
   readonly busySeconds: number;
+  /** The size that keeps the audits of its confidence cheap. */
+  readonly auditedSize?: bigint | undefined;
 }
 
 /** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
@@ -77,6 +79,7 @@ export function bestBatchSize(job: Batching): bigint {
     job.version === 2 && measured?.cut === false ? max(usual, grownSize(job, steps)) : usual,
     max(ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))), saving),
     (BATCH_STEPS_BOUND - 1n) / limits.steps,
+    [job.auditedSize ?? MAX_BATCH, saving, GROWN_STEPS.least / steps].reduce(max),
   ];
   const size = max(bounds.reduce(min, MAX_BATCH), job.savesGas ? publicSize(job, steps) : busySize(job, steps));
   return max(1n, min(size, BATCH_OUTPUT_BYTES / output));

@@ -3,14 +3,12 @@ import { MILLION, max, min } from "../../protocol/amounts.ts";
 import type { ChainParameters } from "../../protocol/market.ts";
 import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement } from "../local/measure.ts";
-import { usualWindow } from "./judge.ts";
+import { isTestChain, usualWindow } from "./judge.ts";
 
-/** Seconds to notice a wrong result, challenge it, and outlast a short RPC outage. */
-const NOTICE_SECONDS = 30;
+/** The most seconds of a window's fixed part on a test chain. */
+const LONGEST_TEST_NOTICE = 30;
 /** Further seconds for a segment, however short: a challenger may first have to pin the engine and download the checkpoint. */
 const SEGMENT_SETUP_SECONDS = 180;
-/** Chains whose minimum window is below this many seconds are for development. */
-const DEVELOPMENT_WINDOW = 5;
 /** Chains whose minimum window is above this many seconds hold a bond for much longer than most tasks take. */
 const FAST_WINDOW = 60;
 /** A challenger may be this many times slower than the requester's machine. */
@@ -49,7 +47,7 @@ export function planReplaySpeed(speed: number | undefined): bigint {
 /**
  * The fixed part of the challenge window, in seconds.
  *
- * @param oldWindow The window of the same job in version 1. On a development chain, it is not exceeded.
+ * @param oldWindow The window of the same job in version 1. On a test chain, it is not exceeded.
  * @param wanted What the requester named.
  * @param segmentSeconds The expected length of a segment, if the job has them.
  */
@@ -61,12 +59,11 @@ export function planNotice(
 ): number {
   const { minWindow } = parameters;
   if (wanted !== undefined) return Math.max(minWindow, wanted);
+  if (isTestChain(parameters)) return Math.min(LONGEST_TEST_NOTICE, oldWindow);
   // The rest of the window follows the revealed steps. A forger can understate them, but its confirmer computes a whole segment.
   const confirming =
     segmentSeconds === undefined ? 0 : SEGMENT_SETUP_SECONDS + Math.ceil(REPLAY_SLOWDOWN * segmentSeconds);
-  const usual = NOTICE_SECONDS + confirming;
-  const notice = minWindow < DEVELOPMENT_WINDOW ? Math.min(NOTICE_SECONDS, oldWindow) : usual;
-  return Math.max(usualWindow(parameters), notice);
+  return usualWindow(parameters) + confirming;
 }
 
 /** Seconds after a claim from which another worker may deliver the batch. */

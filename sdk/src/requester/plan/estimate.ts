@@ -10,7 +10,9 @@ import { getWordGas } from "../../transactions/word-gas.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { warn } from "../request/accept.ts";
-import { checksFor } from "../verify/confidence.ts";
+import { checksFor, isLocalConfidence } from "../verify/confidence.ts";
+import { plannedConfidence } from "./audits.ts";
+import { challengeNotices } from "./challenge-funds.ts";
 import type { CostEstimate } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import { chooseSeed } from "./job-seed.ts";
@@ -45,7 +47,11 @@ export interface Estimate extends CostEstimate {
    * `foundBy.audit` is the share of audits where the owner has the longest record.
    */
   readonly odds: Odds;
-  /** With a `confidence`: the least number of each worker's results that the reader's machine recomputes, free of charge. */
+  /** Left out in a trusted lab, and for containers, private jobs and long tasks. */
+  readonly confidence?: number | undefined;
+  /** Whether the reader's machine computes all checks of the confidence, as it does if 0.99 or more was asked for. */
+  readonly isCheckedLocally?: boolean;
+  /** The checks that each worker must pass for the confidence. Audits count, and the reader's machine does the rest. */
   readonly checksPerWorker?: number;
   /** What was found by running the first tasks here, and the largest. */
   readonly measured: Measurement | undefined;
@@ -108,22 +114,29 @@ export async function estimateJob(
   };
   const identity = { requester: client.address ?? NOBODY, salt: ZERO_HASH };
   const { spec, cost } = await planWork(client, options, work, chain, identity);
-  const [fees, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
+  const [fees, wordGas, unfunded] = await Promise.all([
+    client.provider.getFeeData(),
+    getWordGas(client),
+    challengeNotices(client, spec, options),
+  ]);
   const units = REQUESTER.gas + REQUESTER.words * wordGas;
   const { stepsPerSecond } = traits;
   const isUnknown = stepsPerSecond !== undefined && measured === undefined;
+  const guarantee = guaranteeOf(spec, { ...program.traits, isPrivate: options.private });
+  const confidence = await plannedConfidence(client, options, { spec, measured, guarantee });
   return {
     ...cost,
     ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond) }),
-    guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
+    guarantee,
     ...(readers && { readers }),
-    notices: noticesOf(options, { spec, cost }, measured, chain),
+    notices: [...noticesOf(options, { spec, cost }, measured, chain), ...unfunded],
     tasks: taskCount,
     batches: batchCount(spec),
     price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote, stepsPerSecond }),
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
-    ...(options.confidence !== undefined && { checksPerWorker: checksFor(options.confidence) }),
+    ...(confidence !== undefined && { confidence, checksPerWorker: checksFor(confidence) }),
+    ...(isLocalConfidence(options.confidence) && { isCheckedLocally: true }),
     measured: measured && usesJobSeed() ? { seed, ...measured } : measured,
     gas: { units, cost: units * (fees.gasPrice ?? 0n) },
     spec,

@@ -1,4 +1,4 @@
-import { ceilDiv, max, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
+import { ceilDiv, MILLION, max, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
 import { auditRateFor, mostAuditRate } from "../../protocol/audits.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
@@ -15,7 +15,11 @@ const AUDIT_HUNDREDTHS = 125n;
 /** What any market takes at least where the owner has the longest record, likewise: newer ones take 125. */
 const LONGEST_RECORD_HUNDREDTHS = 15n;
 /** Seconds in which a watcher finds a result and fetches what it needs, on a chain where nothing takes long. */
-const NOTICE_SECONDS = 2;
+const FETCH_SECONDS = 2;
+/** Seconds in which a loaded machine or a browser notices a wrong result and challenges it, despite a short RPC outage. */
+const NOTICE_SECONDS = 60;
+/** A chain whose minimum window is below this many seconds was set up for tests, which must not wait that long. */
+const TEST_WINDOW = 5;
 /** Seconds of replay that a window should have room for, in times the chain's least window. */
 const REPLAYS = 4;
 
@@ -27,8 +31,12 @@ export function provableBatchSize({ steps }: TaskLimits, parameters: ChainParame
   return max(stepsInWindow(parameters) / steps, 1n);
 }
 
-/** Seconds of a default window before any time for replay: the chain's minimum, once more, and some. */
-export const usualWindow = ({ minWindow }: ChainParameters): number => 2 * minWindow + NOTICE_SECONDS;
+export const isTestChain = ({ minWindow }: ChainParameters): boolean => minWindow < TEST_WINDOW;
+
+/** Seconds of a default window before any time for replay. */
+export function usualWindow(parameters: ChainParameters): number {
+  return Math.max(2 * parameters.minWindow + FETCH_SECONDS, isTestChain(parameters) ? 0 : NOTICE_SECONDS);
+}
 
 /** Seconds from the last result to payment in a version 1 job, which must allow a replay of the batch's step limit. */
 export function planWindow(
@@ -66,4 +74,10 @@ export function auditRateOf(spec: JobSpec, record: "none" | "longest" = "none"):
   if (spec.resolver === NOBODY) return 0;
   if (record === "none") return mostAuditRate(spec, { ...batchRange(spec, 0n), stepPrice: undefined });
   return Math.max(spec.auditRate, auditRateFor(LONGEST_RECORD_HUNDREDTHS, mostPaid(spec), spec.bond));
+}
+
+/** The share of a job's batches that is audited, if that is more than deterrence needs; otherwise 0. */
+export function extraAuditShare(spec: JobSpec): number {
+  const isRaised = spec.resolver !== NOBODY && spec.auditRate > planAuditRate(mostPaid(spec), spec.bond);
+  return isRaised ? spec.auditRate / Number(MILLION) : 0;
 }

@@ -16,7 +16,7 @@ import { DEFAULT_UNCONFIRMED } from "./segment-limits.ts";
 import { budgetWait, hasSlowFinality } from "./waiting.ts";
 import type { Plan } from "./work.ts";
 
-/** Why a job is expensive or slow. `message` says it in English, with what to do. */
+/** Why a job is expensive, slow or unprotected. `message` says it in English, with what to do. */
 export type PlanNotice = { readonly message: string } & (
   | /** Workers' gas is this share of the cost, 0 to 1. */ { readonly kind: "gas"; readonly share: number }
   /** Results are final so many seconds after they arrive. */
@@ -25,6 +25,8 @@ export type PlanNotice = { readonly message: string } & (
   | { readonly kind: "budget"; readonly needed: bigint }
   /** A task that computes for a day is final after so many seconds. */
   | { readonly kind: "segments"; readonly seconds: number }
+  /** The account has less than the wei of the native token that one challenge needs. */
+  | { readonly kind: "challenge"; readonly needed: bigint }
 );
 
 const HOUR = 3_600;

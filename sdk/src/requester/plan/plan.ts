@@ -10,6 +10,7 @@ import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS, ordinaryPrice, speedOfPrice, threadSeconds } from "../../protocol/speeds.ts";
 import type { Measurement } from "../local/measure.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
+import { auditedBatchSize, auditedJob, confidentAuditRate } from "./audits.ts";
 import { bestBatchSize, busyStepLimit, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
@@ -51,6 +52,8 @@ export interface ChainView {
   readonly version?: 1 | 2 | undefined;
   /** Workers that were at work of late. */
   readonly workers?: number | undefined;
+  /** Owners that can take the job, if its audits may have to give its confidence. */
+  readonly owners?: number | undefined;
   /** Members of the job's pool that can run it. */
   readonly members?: number | undefined;
   /** Whether that pool is the network's own, where a budget only reserves quota. */
@@ -125,6 +128,7 @@ export function planJob(
   const isOpen = (options.batchSize ?? timeouts.execute ?? (provable ? options.bond : undefined)) === undefined;
   // A version 1 window would grow by 150 times a batch's duration, and a lower bound does not say how long a batch takes.
   const mayGrow = (version === 2 || !provable) && measured?.cut === false && isOpen;
+  const audited = auditedJob(options, work, cost.stepPrice, chain.owners ?? 0);
   const batching = {
     taskCount,
     limits: tight,
@@ -138,6 +142,7 @@ export function planJob(
     replaySpeed: planReplaySpeed(speed),
     savesGas: mayGrow && paysPublicGas(chain),
     busySeconds: mayGrow ? busyBatchSeconds(chain) : 0,
+    auditedSize: auditedBatchSize(audited),
   };
   const limitsAt = (size: bigint): TaskLimits => {
     const steps = batching.busySeconds > 0 ? min(ample, busyStepLimit(batching) / size) : ample;
@@ -184,6 +189,9 @@ export function planJob(
   const oldWindow = provable
     ? planWindow({ ...shape, limits: tight }, parameters, timeouts.verify)
     : Math.max(parameters.minWindow, timeouts.verify ?? 0);
+  const auditRate = provable
+    ? Math.max(planAuditRate(mostPaid(shape), bond), confidentAuditRate(audited, batchSize))
+    : 0;
   const spec: JobSpec = {
     version: pool === 0 ? version : 2,
     ...identity,
@@ -202,7 +210,7 @@ export function planJob(
     onNoQuorum: options.onNoQuorum ?? (retries > 0 ? "reopen" : "refund"),
     resolver,
     bond,
-    auditRate: asked(options.auditRate, provable) ?? (provable ? planAuditRate(mostPaid(shape), bond) : 0),
+    auditRate: asked(options.auditRate, provable) ?? auditRate,
     commitTimeout: Math.max(chain.parameters.minCommitTimeout, timeouts.execute ?? execute),
     challengeWindow: version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify, segments?.seconds),
     postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),

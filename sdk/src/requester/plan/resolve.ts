@@ -15,6 +15,7 @@ import { intendedPool } from "./pool-identity.ts";
 import { requireAbleWorker } from "./pool-workers.ts";
 import { requireStepBounds } from "./step-bounds.ts";
 import { leastBond } from "./timed.ts";
+import { DEFAULT_VOTERS, requireVoters } from "./voters.ts";
 
 /** The default memory of a native program, whose libraries count too. */
 const NATIVE_MEMORY_BYTES = 2 * 2 ** 30;
@@ -42,13 +43,17 @@ export async function resolveOptions(
   const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
   const patient = shared && { timeouts: { ...given.timeouts, match: given.timeouts?.match ?? LAB_MATCH_SECONDS } };
-  if (reference === undefined) return { options: { ...given, ...patient }, chain };
+  const needsVoters = chain.resolver === undefined && trust === undefined && given.replicas === undefined;
+  const common = { ...given, ...patient, ...(needsVoters && { replicas: DEFAULT_VOTERS }) };
+  if (reference === undefined) {
+    if (needsVoters) await requireVoters(client, undefined, signal);
+    return { options: common, chain };
+  }
   const { id: pool } = await intendedPool(client, reference, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
   const outputBytes = given.limits?.outputBytes ?? (container ? OPEN_OUTPUT_LIMIT : undefined);
   const options = {
-    ...given,
-    ...patient,
+    ...common,
     ...(trust && { ...trust, bond: given.bond ?? leastBond(chain) }),
     pool,
     exclude: given.exclude?.map((owner) => address(owner, "exclude")),
@@ -62,5 +67,6 @@ export async function resolveOptions(
     signal,
   };
   const members = await requireAbleWorker(client, needs, trust !== undefined && pool === shared?.id);
+  if (needsVoters) await requireVoters(client, members, signal);
   return { options, chain: { ...chain, members, isLab: pool === shared?.id } };
 }

@@ -3,10 +3,14 @@ import { roundSteps } from "../../private/spec.ts";
 import { max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
+import { isProvable } from "../../protocol/slots.ts";
+import { guaranteeOf } from "../../runtimes/guarantee.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { Measurement } from "../local/measure.ts";
 import { blocksPage, runtimeOf } from "../local/runtime.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
+import { isLocalConfidence } from "../verify/confidence.ts";
+import { auditedJob, plannedConfidence, wantsAudits } from "./audits.ts";
 import { LEAST_BATCHES } from "./batching.ts";
 import { fundsOf } from "./chain-view.ts";
 import { type CostEstimate, estimateCost, little } from "./cost.ts";
@@ -19,7 +23,7 @@ import { allowsSegments, resumableOf, SegmentMeasuring } from "./segments.ts";
 import { SpeedMeter, withinBudget } from "./speed.ts";
 import { timedCost, timedOptions } from "./timed.ts";
 import { budgetWait, deadlineAfter, hasSlowFinality } from "./waiting.ts";
-import { workersAtWork } from "./workers-at-work.ts";
+import { stakedOwners, workersAtWork } from "./workers-at-work.ts";
 
 /** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
 export async function plannedProgram(
@@ -90,7 +94,20 @@ export async function planWork(
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
   ]);
-  return planWithCost(options, work, { ...chain, workers, funds }, identity);
+  const view = { ...chain, workers, funds };
+  const plan = planWithCost(options, work, view, identity);
+  if (!(await mayNeedAudits(client, options, work, plan.spec))) return plan;
+  const owners = chain.members ?? (await stakedOwners(client, plan.spec, options.signal)) ?? workers;
+  return planWithCost(options, work, { ...view, owners }, identity);
+}
+
+/** Whether the confidence of a job could depend on its audits. Replicas are a second opinion already. */
+async function mayNeedAudits(client: Client, options: EstimateOptions, work: Work, spec: JobSpec): Promise<boolean> {
+  const isOpen = options.auditRate === undefined && options.checkedBy !== "requester";
+  if (!isOpen || isLocalConfidence(options.confidence) || !isProvable(spec) || spec.replicas > 1) return false;
+  if (!wantsAudits(auditedJob(options, work, spec.maxStepPrice, Number.POSITIVE_INFINITY))) return false;
+  const job = { spec, measured: work.measured, guarantee: guaranteeOf(spec, work.traits) };
+  return (await plannedConfidence(client, options, job)) !== undefined;
 }
 
 /** The pure part of {@link planWork}. */

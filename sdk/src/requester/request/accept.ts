@@ -21,6 +21,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   bond: true,
   budget: true,
   callback: true,
+  checkedBy: true,
   checkpoint: true,
   checkpoints: ["seconds", "steps", "sample", "relay"],
   compareIgnore: true,

@@ -5,7 +5,7 @@ import { type Address, address, type Hex } from "../../protocol/primitives.ts";
 import { weiOfThreadHours } from "../../protocol/thread-hours.ts";
 import { MODEL_NAME } from "../../runtimes/model-name.ts";
 import { MOUNT_NAME } from "../../runtimes/mount-name.ts";
-import { CONFIDENCE_EXPECTED, isConfidence } from "../verify/confidence.ts";
+import { CONFIDENCE_EXPECTED, CONFIDENCE_RANGE, isConfidence } from "../verify/confidence.ts";
 import { arePatterns, PATTERNS_EXPECTED } from "../verify/ignored-files.ts";
 
 export interface ValueType<T> {
@@ -14,6 +14,8 @@ export interface ValueType<T> {
   /** Completes "It must be". */
   readonly expected: string;
   readonly choices?: readonly string[];
+  /** For front ends that put it into their own words. */
+  readonly range?: { readonly min: number; readonly max: number } | undefined;
   /** Undefined if the text is no such value. */
   readonly parse: (text: string) => T | undefined;
 }
@@ -99,6 +101,7 @@ export const SHARE: ValueType<number> = {
 export const CONFIDENCE: ValueType<number> = {
   kind: "number",
   expected: CONFIDENCE_EXPECTED,
+  range: CONFIDENCE_RANGE,
   parse: (text) => (isConfidence(Number(text)) ? Number(text) : undefined),
 };
 
@@ -135,6 +138,7 @@ export const MODELS: ValueType<string> = {
 export const integer = (least: number, most: number): ValueType<number> => ({
   kind: "integer",
   expected: `a whole number from ${least} to ${most}`,
+  range: { min: least, max: most },
   parse: (text) => (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most ? Number(text) : undefined),
 });
 

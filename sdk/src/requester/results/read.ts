@@ -1,7 +1,9 @@
 import { NOBODY } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
 import { Downloads, type DownloadsOptions } from "../track/downloads.ts";
 import { bytesOf, mayHaveSegments, type TaskResult } from "../track/outputs.ts";
 import { isAllRevealed } from "../track/progress.ts";
+import type { Suspects } from "../track/suspects.ts";
 import type { Look } from "../track/tracker.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type CheckedJob, SpotChecker } from "../verify/spot-checker.ts";
@@ -14,6 +16,8 @@ const WAITING_BYTES = 128 * 2 ** 20;
 export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime" | "lab"> {
   /** Its state at each look at the chain, without end. */
   readonly looks: (signal: AbortSignal) => AsyncIterator<Look>;
+  /** Never rejects. */
+  readonly suspects: (state: JobState, signal: AbortSignal) => Promise<Suspects>;
   readonly fetch: (...asked: [...Parameters<DownloadsOptions["fetch"]>, AbortSignal]) => Promise<readonly TaskResult[]>;
 }
 
@@ -75,6 +79,17 @@ export async function* readResults(
       if (readyBytes < WAITING_BYTES) checker?.preview(batch);
     }
   };
+  // Suspects are looked up at the start, when all results are revealed, and at the end. No result is taken meanwhile.
+  let [lookedUpAt, lookups] = ["", 0];
+  const lookFailed = new AbortController();
+  const lookUpSuspects = async (state: JobState, stage: string): Promise<void> => {
+    if (checker === undefined || stage === lookedUpAt) return;
+    [lookedUpAt, lookups] = [stage, lookups + 1];
+    const suspects = await job.suspects(state, AbortSignal.any([signal, lookFailed.signal]));
+    lookups--;
+    if (!signal.aborted) checker.suspect(suspects);
+    onChange();
+  };
   const looks = job.looks(signal);
   let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
   let isDone = false;
@@ -88,6 +103,9 @@ export async function* readResults(
         const batches = downloads.see(state);
         held?.see(batches);
         checker?.see(state, batches, progress);
+        lookUpSuspects(state, progress.done ? "end" : isAllRevealed(progress) ? "revealed" : "start").catch(
+          hooks.onError,
+        );
         // Not before the first look, which shows the workers that have been refuted.
         if (isAllRevealed(progress)) revealed.abort();
         else if (!isReceiving) receive().catch(() => undefined);
@@ -95,15 +113,17 @@ export async function* readResults(
         isDone ||= backsUpOffline && checker?.isBackedUp === true;
       }
       const hasRoom = checker === undefined ? ready.length === 0 : readyBytes + checker.heldBytes < WAITING_BYTES;
-      for (const { candidate, results } of hasRoom ? downloads.take() : []) {
+      for (const { candidate, results } of hasRoom && lookups === 0 ? downloads.take() : []) {
         if (checker === undefined) emit(results);
         else checker.arrive(candidate, results);
       }
-      const isOver = isDone && downloads.isIdle;
+      const isOver = isDone && downloads.isIdle && lookups === 0;
       if (isOver && !isFinished) checker?.finish();
+      if (isOver || (typeof next === "object" && !downloads.isBusy)) checker?.drain();
       isFinished ||= isOver;
-      for (const results of held?.take((batch) => checker?.isCertain(batch) === true, isOver) ?? []) deliver(results);
-      const isQuiet = ready.length === 0 && checker?.isIdle !== false;
+      for (const results of held?.take((batch) => lookups === 0 && checker?.isCertain(batch) === true, isOver) ?? [])
+        deliver(results);
+      const isQuiet = ready.length === 0 && lookups === 0 && checker?.isIdle !== false;
       // Results that were revealed before a timeout or an outage are still handed out.
       if (typeof next === "object" && isQuiet && !isOver && !downloads.isBusy)
         throw (next as PromiseRejectedResult).reason;
@@ -111,13 +131,14 @@ export async function* readResults(
         next = "asked";
         void Promise.allSettled([looks.next()]).then(([look]) => {
           next = look;
+          if (look.status === "rejected") lookFailed.abort();
           onChange();
         });
       }
       const results = ready.shift();
       readyBytes -= bytesOf(results ?? []);
       yield* results ?? [];
-      checker?.tellProgress(ready.length === 0 && downloads.isIdle && held?.isEmpty !== false);
+      checker?.tellProgress(ready.length === 0 && lookups === 0 && downloads.isIdle && held?.isEmpty !== false);
       if (isOver && isQuiet) return;
       if (results === undefined) await changed.promise;
     }

@@ -8,9 +8,11 @@ import type { JobData } from "../track/job-data.ts";
 import { withNodes } from "../track/nodes.ts";
 import type { Candidate, KnownResults, TaskResult } from "../track/outputs.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
+import { findSuspects } from "../track/suspects.ts";
 import type { JobTracker } from "../track/tracker.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
+import { DEFAULT_CONFIDENCE, isLocalConfidence } from "../verify/confidence.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { postedConfidence } from "./posted-confidence.ts";
 import type { FollowedJob } from "./read.ts";
@@ -43,9 +45,16 @@ export class ResultReader {
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     const usesPosted = check !== false && check.confidence === undefined && check.share !== 0;
     const posted = usesPosted ? await postedConfidence(data, signal) : undefined;
+    const named = (check || undefined)?.confidence ?? posted?.confidence;
+    const trusted = await lab.trustFor(job, { ...options, check: check && { ...check, confidence: named } });
+    const isLong = usesPosted && mayHaveSegments(job.spec) && (await job.longRun({ signal })) !== undefined;
+    const hasDefault = usesPosted && trusted === undefined && !isLong;
     const checking = check && {
       ...check,
-      confidence: check.confidence ?? posted?.confidence,
+      confidence: named ?? (hasDefault ? DEFAULT_CONFIDENCE : undefined),
+      // A confidence that was asked for holds for a worker as a whole, so its pseudonyms must not spare it any check.
+      redoesWorkers: check.redoesWorkers === true || named !== undefined,
+      isLocal: isLocalConfidence(named),
       tried: check.tried ?? tried,
       running: check.running ?? trial?.running,
     };
@@ -54,8 +63,9 @@ export class ResultReader {
       spec: job.spec,
       source: posted?.source ?? data.source(),
       runtime: runtimeOf(job.client),
-      lab: await lab.trustFor(job, { ...options, check: checking }),
+      lab: trusted,
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
+      suspects: (state, either) => findSuspects(job.client, state, either),
       fetch: async (candidate, hints, either) => {
         const published = known?.(candidate);
         const results = published

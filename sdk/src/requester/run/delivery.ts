@@ -40,8 +40,6 @@ export class Delivery implements Collected {
   readonly #roots = new Map<string, ResultRoot>();
   /** 1 for each task whose delivered result was computed on this machine. */
   readonly #isLocal: Uint8Array;
-  /** By task, the pseudonym of the node that computed its delivered result. */
-  readonly #nodes = new Map<number, string>();
   /** The job's own tasks that this machine has confirmed. That may happen while their results still wait to be delivered. */
   readonly #confirmed = new Set<number>();
   /** The batches whose results came from a backup. */
@@ -63,11 +61,6 @@ export class Delivery implements Collected {
 
   get hasReposts(): boolean {
     return this.reposts.size > 0;
-  }
-
-  /** The nodes of the delivered results that this machine has not computed too, by task. */
-  get nodes(): ReadonlyMap<number, string> {
-    return new Map([...this.#nodes].filter(([task]) => this.#isLocal[task] === 0));
   }
 
   /** Delivers results until no further one can come. @param defaults For what the policy's `check` leaves out. */
@@ -105,8 +98,6 @@ export class Delivery implements Collected {
       this.#roots.set(place, root);
       const isConfirmed = this.#confirmed.delete(index) && repost === undefined;
       this.#isLocal[index] = Number(isConfirmed || result.check === "recomputed" || result.check === "corrected");
-      if (result.node === undefined) this.#nodes.delete(index);
-      else this.#nodes.set(index, result.node);
       this.#isDelivering = true;
       await this.inTurn(() => emit({ type: "result", result }));
       this.#isDelivering = false;

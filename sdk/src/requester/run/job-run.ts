@@ -36,7 +36,7 @@ interface Ending {
   readonly unfinished?: number;
 }
 
-export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "nodes" | "repostDepths" | "wrong" | "verdicts"> {
+export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "repostDepths" | "wrong" | "verdicts"> {
   /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
   readonly children: CheckingJobs<JobState>;
@@ -92,7 +92,14 @@ export class JobRun {
       onComplete: () => this.#loop.wake(),
     });
     const jobOf = async (jobId: JobId): Promise<JobView> => this.#buyer?.jobs.get(jobId) ?? this.#jobOf(jobId, signal);
-    this.#challenges = new Challenges({ client, jobOf, policy: policy.challenge ?? {}, emit, signal });
+    this.#challenges = new Challenges({
+      client,
+      jobOf,
+      policy: policy.challenge ?? {},
+      budget: job.spec.budget,
+      emit,
+      signal,
+    });
     const buying = { ...policy.repost, onWrong: this.#delivery.onWrong, onTrouble: this.#troubleWith("buying") };
     const buys = this.#goal.isOurs && client === conun.client && mayBuyChecks(job.spec);
     this.#buyer = buys ? new CheckBuyer(conun, job, buying) : undefined;
@@ -133,13 +140,12 @@ export class JobRun {
     const isCutShort = this.#goal.stays && this.#goal.isOurs && ending.unfinished !== undefined;
     const settled = isCutShort ? await this.#settleNow(reposts) : ending.settled;
     const children = await this.#settleChildren(reposts);
-    const { checks, nodes, repostDepths, wrong, verdicts } = this.#delivery;
+    const { checks, repostDepths, wrong, verdicts } = this.#delivery;
     return {
       ...ending,
       settled,
       children,
       checks,
-      nodes,
       repostDepths,
       wrong,
       verdicts,

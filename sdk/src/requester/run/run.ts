@@ -1,4 +1,3 @@
-import { fetchExcludedNodes } from "../../extensions/requester.ts";
 import { isLost, undelivered } from "../../files/stored-output.ts";
 import { LAB_OUTAGE_SECONDS, outageLimit } from "../../outages/limit.ts";
 import { operations } from "../../outages/operation.ts";
@@ -8,7 +7,6 @@ import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
-import { excludedAmong } from "../track/nodes.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { loggedWarnings } from "./logged.ts";
 import { summarise } from "./summary.ts";
@@ -125,15 +123,5 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const hasLogs = guarantee.kind === "pool" && endings.includes(SUCCEEDED);
   const logged = hasLogs ? await loggedWarnings(original, { retries, signal }) : [];
   const counts = { results: endings.length - count(MISSING), failed: count(FAILED) };
-  const nodes = new Map<number, string>();
-  for (const [jobId, part] of parts) {
-    for (const [task, node] of outcomes.get(jobId)?.nodes ?? []) {
-      const index = originalIndex(part, task);
-      if (index !== undefined) nodes.set(index, node);
-    }
-  }
-  const states = [...outcomes.values()].flatMap((outcome) => outcome.states);
-  const exclusions = nodes.size > 0 && excludedAmong(nodes, await fetchExcludedNodes(client.chainId, states, signal));
-  const warnings = { ...(logged.length > 0 && { logged }), ...(exclusions && { exclusions }) };
-  return { guarantee, ...counts, lastJob, ...summary, ...warnings };
+  return { guarantee, ...counts, lastJob, ...summary, ...(logged.length > 0 && { logged }) };
 }

@@ -10,7 +10,6 @@ import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
-import type { NodeExclusions } from "../track/node-exclusions.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
@@ -174,8 +173,6 @@ export interface RunSummary {
   readonly failed: number;
   /** Only if successful container tasks have logged a missing command, a denied permission or the like. */
   readonly logged?: readonly LoggedWarning[];
-  /** Only if nodes of a public fleet computed results that this machine has not recomputed: those that were excluded since. */
-  readonly exclusions?: NodeExclusions;
   /** The newest retry, or else the job itself. Its `unsolved` explains missing results. */
   readonly lastJob: Job;
   /** Workers that revealed a result. */

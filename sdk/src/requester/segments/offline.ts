@@ -3,9 +3,9 @@ import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { HEARTBEAT_SECONDS } from "../../storage/service/heartbeat.ts";
 import { holdersIn, offlineAmong } from "../track/liveness.ts";
+import type { Allocation } from "../track/stakes.ts";
 import type { RunReading } from "./chains.ts";
 import { NOBODY_OFFLINE, type Offline, type RunView } from "./jobs.ts";
-import type { Allocation } from "./stakes.ts";
 import type { Owner } from "./tally.ts";
 
 /** An idle worker sends no heartbeats. It gets this long to notice that a run has begun or resumed. */

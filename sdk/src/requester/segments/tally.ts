@@ -1,7 +1,7 @@
 // Which of the results that workers have revealed for one segment counts. Pure.
+import type { Owner } from "../track/stakes.ts";
 
-/** An owner's address in lower case. */
-export type Owner = string;
+export type { Owner };
 
 /** A revealed result that has not been refuted. */
 export interface Vote {

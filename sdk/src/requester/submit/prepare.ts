@@ -23,6 +23,7 @@ import type { Storage, Stored } from "../../storage/storage.ts";
 import type { Measurement, TriedTask } from "../local/measure.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { mayBeTooSmall, requireEnough } from "../plan/budget.ts";
+import { challengeNotices } from "../plan/challenge-funds.ts";
 import { type CostEstimate, estimateCost } from "../plan/cost.ts";
 import { starterBudget } from "../plan/early.ts";
 import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
@@ -207,7 +208,10 @@ async function storeAndPlan(
     warn(options, "`maxFeePerGas` applies only to the first segments of long tasks.");
   const firstBudget = measured?.trial === undefined ? whole.budget : starterBudget(whole, cost, options);
   const data = { spec: whole, measured, index: published.index, objects: [stored, ...blobs], files: files() };
-  const least = await requireRoom(storage, data, signal);
+  const [least, unfunded] = await Promise.all([
+    requireRoom(storage, data, signal),
+    challengeNotices(client, whole, options),
+  ]);
   const planned = { ...whole, budget: max(least, isLong ? min(whole.budget, cost.tiedUp) : firstBudget) };
   const { name = defaultJobName(given, options), mediaType = BINARY } = options;
   const description = describedWith(options.description ?? "", options.confidence);
@@ -249,7 +253,7 @@ async function storeAndPlan(
     ...(encryption && { readers: encryption.readers }),
     measured,
     cost,
-    notices: noticesOf(options, { spec: whole, cost }, measured, chain),
+    notices: [...noticesOf(options, { spec: whole, cost }, measured, chain), ...unfunded],
     tried,
     ...((tolerance ?? compare ?? compareIgnore) !== undefined && { comparing: { tolerance, compare, compareIgnore } }),
     ...((prepaid ?? maxFeePerGas) !== undefined && { payment: { prepaid, maxFeePerGas } }),

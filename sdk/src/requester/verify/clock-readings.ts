@@ -1,4 +1,5 @@
 /** Finds what a task has read from the clock, which no second run can repeat. See docs/reference/verification.md, "Dates and times". */
+import { maskProgressBars } from "./progress-bars.ts";
 
 /** Replaces the clock readings in a text with one fixed word. */
 export type ClockMask = (text: string) => string;
@@ -39,6 +40,9 @@ const FORMS = [
   String.raw`${START}(?<seconds>[12]\d{9})(?:\d{3})?(?:\.\d+)?(?!\d)`,
 ].map((form) => new RegExp(form, "gm"));
 
+/** The name of a TensorBoard file also has the id of the process that wrote it. */
+const WRITER_ID = /(events\.out\.tfevents\.<time>\.task)\.\d+/g;
+
 /** Milliseconds by which a reading's zone may be ahead of UTC. Without a zone of its own, it is UTC or this machine's. */
 function offsetsOf({ zone }: Fields, { from, until }: RunPeriod): number[] {
   if (zone === undefined) return [0, ...[from, until].map((ms) => -new Date(ms).getTimezoneOffset() * MINUTE_MS)];
@@ -69,7 +73,8 @@ export function clockMask({ from, until }: RunPeriod): ClockMask {
   const period = { from: from - CLOCK_ERROR_MS, until: until + CLOCK_ERROR_MS };
   const replace = (reading: string, ...found: unknown[]): string =>
     liesIn(found.at(-1) as Fields, period) ? "<time>" : reading;
-  return (text) => FORMS.reduce((masked, form) => masked.replace(form, replace), text);
+  return (text) =>
+    FORMS.reduce((masked, form) => masked.replace(form, replace), maskProgressBars(text)).replace(WRITER_ID, "$1");
 }
 
 /**

@@ -8,6 +8,7 @@ import { type ArrayIndex, arrayOf, indexArrays } from "./arrays.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { type ClockMask, KEEP_READINGS, pairPaths } from "./clock-readings.ts";
 import { compareArrays, compareFiles, compareStdouts, compareTexts } from "./compare.ts";
+import { compareEventFiles, isEventFile } from "./event-files.ts";
 import { type Deviation, type Finding, isMismatch, larger, type Mismatch, worstOfStream } from "./finding.ts";
 import { gunzip, isGzip, UnreadableGzip, unpackedLimit } from "./gzip.ts";
 import { isIgnored } from "./ignored-files.ts";
@@ -105,7 +106,8 @@ function contentsOf(
 async function compareContents(a: Content, b: Content, leeway: Leeway, path: string): Promise<Finding> {
   const { tolerance, mask } = leeway;
   if (a.id !== undefined && a.id === b.id) return undefined;
-  if (a.bytes !== undefined && b.bytes !== undefined) {
+  const hasEvents = tolerance > 0 && isEventFile(path);
+  if (a.bytes !== undefined && b.bytes !== undefined && !hasEvents) {
     if (equalBytes(a.bytes, b.bytes)) return undefined;
     if (!isGzip(a.bytes)) return (path === STDOUT ? compareStdouts : compareFiles)(a.bytes, b.bytes, tolerance, mask);
   }
@@ -119,6 +121,8 @@ async function compareContents(a: Content, b: Content, leeway: Leeway, path: str
     const size = Math.max(a.size, b.size);
     if (path === STDOUT && isPythonResult(head) && size <= MAX_LOADED_BYTES)
       return compareStdouts(await one.read(a.size), await other.read(b.size), tolerance, mask);
+    if (hasEvents && size <= MAX_LOADED_BYTES)
+      return compareEventFiles(await one.read(a.size), await other.read(b.size), tolerance, mask);
     if (tolerance === 0 || !isGzip(head) || !isGzip(otherHead))
       return await compareStreams(one, other, leeway, [a.size, b.size]);
     // Equal bytes agree, even if they cannot be unpacked.

@@ -5,6 +5,11 @@ import type { JobManifest } from "../../storage/codec/manifest.ts";
 /** A confidence is the least probability of catching a worker that is wrong in this share of its results. */
 export const ERROR_RATE = 0.1;
 
+/** The confidence of a public WebAssembly job outside a trusted lab. */
+export const DEFAULT_CONFIDENCE = 0.99;
+/** Thread-seconds of checks that are not worth leaving to audits. */
+const QUICK_SECONDS = 10;
+
 export const CONFIDENCE_RANGE = { min: 0.5, max: 0.999999 } as const;
 export const CONFIDENCE_EXPECTED: string = `a number from ${CONFIDENCE_RANGE.min} to ${CONFIDENCE_RANGE.max}, such as 0.99`;
 export const isConfidence = (value: unknown): value is number =>
@@ -13,8 +18,23 @@ export const isConfidence = (value: unknown): value is number =>
 /** Released workers refuse a manifest with another key, so the confidence is the last line of its description. */
 const RECORDED = /(?:^|\n)Spot checks: confidence (0\.\d+)$/;
 
-/** How many of a worker's results a confidence has recomputed. A worker with fewer has all of them recomputed. */
+/** How many checks a worker must pass for a confidence. A worker with fewer results has all of them checked. */
 export const checksFor = (confidence: number): number => Math.ceil(Math.log(1 - confidence) / Math.log(1 - ERROR_RATE));
+
+/** Whoever asks for the default or more gets checks that rely on no worker, and so also hold against owners that collude. */
+export const isLocalConfidence = (given: number | undefined): boolean => (given ?? 0) >= DEFAULT_CONFIDENCE;
+
+export interface SampledJob {
+  readonly confidence: number;
+  /** Owners whose workers share the job. */
+  readonly owners: number;
+  readonly tasks: number;
+  readonly taskSeconds: number;
+}
+
+/** Whether the requester's machine computes all checks of a confidence in a moment. */
+export const isQuickSample = ({ confidence, owners, tasks, taskSeconds }: SampledJob): boolean =>
+  Math.min(tasks, owners * checksFor(confidence)) * taskSeconds <= QUICK_SECONDS;
 
 /** @param share Of the spot checks. @throws ConunError `ARGUMENT_INVALID` */
 export function requireConfidence(confidence: number | undefined, share?: number): void {

@@ -11,15 +11,17 @@ import type { CheckDepth } from "./tally.ts";
  */
 export interface CheckOptions {
   /**
-   * Part of the job's tasks, 0 to 1, that is computed again; 0.02. One task of each of the first eight workers comes on top, unless it is 0.
+   * Part of the job's tasks, 0 to 1, that is computed again; 0.02, and no more tasks than a worker's checks
+   * for the confidence. One task of each of the first eight workers comes on top, unless it is 0.
    * All results of a worker that has lied are computed again, whatever this says. If a public fleet's coordinator names one node
    * for its wrong results, that holds for the node's results, and its others get a second sample.
    */
   readonly share?: number | undefined;
   /**
-   * The probability, from 0.5 to 0.999999, of catching a worker that is wrong in a tenth of its results. For 0.99, this machine
-   * recomputes 44 results of each worker in addition to the `share`, and buys no checks. Default: what the job was posted
-   * with, unless `share` is 0. Container jobs, private jobs and long tasks refuse it.
+   * The probability, from 0.5 to 0.999999, of catching a worker that is wrong in a tenth of its results. For 0.99, each worker
+   * must pass 44 checks in addition to the `share`: audits, recomputations on this machine, or bought ones. If 0.99 or
+   * more is given, this machine computes them all. Default: what the job
+   * was posted with, or 0.99; none if `share` is 0, or in a trusted lab. Container jobs, private jobs and long tasks refuse it.
    */
   readonly confidence?: number | undefined;
   /**
@@ -62,8 +64,10 @@ export interface CheckOptions {
    * is true if left out, unless `post` is false.
    */
   readonly backup?: boolean | undefined;
-  /** @internal Whether all results of a coordinator are computed again after a wrong one, as they are with a `confidence`. */
+  /** @internal Whether all results of a coordinator are computed again after a wrong one, as they are with a confidence that was asked for. */
   readonly redoesWorkers?: boolean | undefined;
+  /** @internal Whether this machine computes all checks, so that neither audits nor bought checks count. */
+  readonly isLocal?: boolean | undefined;
   /** @internal Whether the reader closes the job once it has all results. */
   readonly closesJob?: boolean | undefined;
   /** Called with a batch that is handed out from a backup. */
@@ -72,7 +76,7 @@ export interface CheckOptions {
   readonly backedUp?: readonly number[] | undefined;
   /** The root with which an earlier reading delivered a task. If the chain lacks that root, the batch is computed here. */
   readonly earlierRoot?: ((jobId: JobId, task: number) => string | undefined) | undefined;
-  /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1, or a `confidence`. */
+  /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1. */
   readonly buy?: BuyChecks | undefined;
   /** Owners of workers that are known to have lied, from an earlier look at the job for example. */
   readonly liars?: readonly Address[] | undefined;
@@ -170,7 +174,7 @@ export interface WrongResult extends Accused {
 export interface CheckProgress {
   /** They have a result that was handed out. */
   readonly results: number;
-  /** They were computed here, before the job or since. */
+  /** A worker's result was compared with this machine's. A trial run or a backup counts only from then on. */
   readonly recomputed: number;
   /** A worker's result was wrong, and this machine's was handed out. */
   readonly corrected: number;

@@ -113,7 +113,7 @@ export class PendingChecks {
     if (this.#buy === undefined || taskSeconds === undefined) return;
     const wait = 2 * taskSeconds + PURCHASE_SECONDS;
     const capacity = threads * (1 + Math.max(LOCAL_SHARE * remaining, wait) / taskSeconds);
-    let excess = unchecked - this.#basket.size - this.#ordered.size - capacity;
+    let excess = Math.max(unchecked, this.#checks.size) - this.#basket.size - this.#ordered.size - capacity;
     // The newest have the most of their window left.
     for (const check of [...this.#checks].reverse()) {
       if (!(excess >= 1)) break;

@@ -18,10 +18,12 @@ import { publishedLeafOf } from "../track/fetch-leaves.ts";
 import { nodesOfResult } from "../track/nodes.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
+import type { Suspects } from "../track/suspects.ts";
 import type { StreamedBatch, TrustedLab } from "../track/trusted-lab.ts";
 import type { Arrival, Drawn } from "./arrival.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
 import { checksFor, requireConfidence } from "./confidence.ts";
+import { ConfidenceChecks, computingOwner } from "./confidence-checks.ts";
 import { Findings } from "./findings.ts";
 import { LocalResults } from "./local-results.ts";
 import { measuredResults } from "./measured.ts";
@@ -35,7 +37,6 @@ import { secret } from "./secret.ts";
 import { StreamedBatches } from "./streamed-batches.ts";
 import { Tally } from "./tally.ts";
 import type { Ticket } from "./task-queue.ts";
-import { WorkerSamples } from "./worker-samples.ts";
 
 /** What a checker needs of its job, and of whoever reads the results. */
 export interface CheckedJob {
@@ -61,6 +62,8 @@ export interface CheckedJob {
 
 /** Downloads at the same time of results that are computed again in full. */
 const FETCHED_AT_ONCE = 8;
+/** Bytes of outputs that a reader's results may hold while they wait for audits. It is below the limit that pauses downloads. */
+const AWAITING_BYTES = 64 * 2 ** 20;
 /** For how long the report of a short wrong batch waits for its other tasks. */
 const REPORT_WITHIN_MS = 500;
 
@@ -78,14 +81,14 @@ export class SpotChecker {
   readonly #local: LocalResults;
   readonly #sampling: Sampling;
   /** The checks that a confidence adds. */
-  readonly #samples: WorkerSamples<Drawn> | undefined;
+  readonly #confidence: ConfidenceChecks | undefined;
   readonly #tally = new Tally();
   readonly #checks: PendingChecks;
   readonly #findings: Findings;
   readonly #overdue: OverdueBatches | undefined;
   readonly #streamed: StreamedBatches | undefined;
   readonly #fetching = pLimit(FETCHED_AT_ONCE);
-  #batches: JobState["batches"] = new Map();
+  #state: JobState | undefined;
   /** The newest arrival of each batch. */
   readonly #arrivals = new Map<bigint, Arrival>();
   readonly #byOwner = new Map<string, Set<Arrival>>();
@@ -93,6 +96,7 @@ export class SpotChecker {
   readonly #uncleared = new Map<string, Arrival[]>();
   readonly #dishonest = new Set<string>();
   readonly #nodes: NodeChecks;
+  readonly #excludedNodes = new Set<string>();
   /** By batch: drawn tasks that are computed while a worker runs them, and tasks of a backup. */
   readonly #ahead = new Map<bigint, Pick<Ticket, "cancel">[]>();
   readonly #backups = new Map<bigint, Pick<Ticket, "cancel">[]>();
@@ -101,17 +105,22 @@ export class SpotChecker {
   /** Batches that have a result from a worker or a backup. */
   readonly #counted = new Set<bigint>();
   readonly #corrected = new Set<number>();
+  /** Tasks whose result from a worker was compared with this machine's. */
+  readonly #compared = new Set<number>();
   readonly #counts = { results: 0, unchecked: 0, backups: 0 };
   /** Checks and reviews that are not done. */
   #busy = 0;
+  /** Tasks whose results have arrived, and are not handed out yet. */
+  #heldTasks = 0;
   #hasFailedCheck = false;
   #hasStarted = false;
+  #isDrained = false;
   #isFinished = false;
   #toldProgress = "";
 
   /** @throws ConunError `ARGUMENT_INVALID` for a share or a confidence that is none. */
   constructor(job: CheckedJob, options: CheckOptions) {
-    const { share = CHECKED_SHARE, confidence, liars = [], run = runOn(job.runtime) } = options;
+    const { confidence, share = defaultShare(job.spec, confidence), liars = [], run = runOn(job.runtime) } = options;
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     requireConfidence(confidence, share);
     this.#job = job;
@@ -122,7 +131,7 @@ export class SpotChecker {
     const { lab } = job;
     const trust = lab && { members: lab.members, tried: local.size + (options.running?.size ?? 0) };
     this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task), trust);
-    this.#samples = confidence === undefined ? undefined : new WorkerSamples(checksFor(confidence), secret);
+    this.#confidence = confidence === undefined ? undefined : this.#checksFor(confidence);
     this.#streamed =
       lab &&
       new StreamedBatches({
@@ -131,8 +140,8 @@ export class SpotChecker {
         isDishonest: (member) => this.#dishonest.has(member.toLowerCase()),
         distrust: (member) => this.#distrust(member),
       });
-    // Whoever has every task checked, or names a confidence, relies on no worker.
-    const buy = share === 1 || confidence !== undefined ? undefined : options.buy;
+    // Whoever has every task checked relies on no worker.
+    const buy = share === 1 || options.isLocal ? undefined : options.buy;
     this.#checks = new PendingChecks(local, buy, job.signal, (owner) => this.#distrust(owner));
     this.#nodes = new NodeChecks({
       share,
@@ -158,6 +167,32 @@ export class SpotChecker {
     for (const trial of options.running?.values() ?? []) void trial.then((one) => one && this.#emitMeasured([one]));
   }
 
+  #checksFor(confidence: number): ConfidenceChecks {
+    return new ConfidenceChecks({
+      spec: this.#job.spec,
+      confidence,
+      countsAudits: this.#options.isLocal !== true,
+      signal: this.#job.signal,
+      check: (drawn) => this.#checkSampled(drawn),
+      checkAt: (arrival, chosen) => {
+        if (arrival.review === undefined) this.#checkSome(arrival, (position) => position === chosen);
+      },
+      awaitAgreement: (arrival, isAgreed) => {
+        arrival.pending++;
+        this.#inBackground(async () => {
+          if (await isAgreed) this.#tally.agree(arrival);
+          arrival.pending--;
+          this.#drawSamples();
+          this.#clear(arrival);
+        });
+      },
+    });
+  }
+
+  get #batches(): JobState["batches"] {
+    return this.#state?.batches ?? new Map();
+  }
+
   /** Whether no check is outstanding. */
   get isIdle(): boolean {
     return this.#busy === 0;
@@ -181,7 +216,8 @@ export class SpotChecker {
 
   /** @param isDelivered Whether the reader has taken all results so far, and no download is outstanding. */
   tellProgress(isDelivered: boolean): void {
-    const { size: recomputed, timed, trouble } = this.#local;
+    const { timed, trouble } = this.#local;
+    const recomputed = this.#compared.size;
     const results = this.#counts.results + (this.#streamed?.auditedTasks ?? 0);
     const isComplete = isDelivered && this.isIdle && BigInt(results) === this.#job.spec.taskCount;
     const { bought } = this.#checks;
@@ -196,17 +232,19 @@ export class SpotChecker {
   /** Takes note of a look at the chain. @param changed The batches that have changed since the last one. */
   see(state: JobState, changed: readonly BatchState[], progress: Progress): void {
     const now = performance.now() / 1000;
-    this.#batches = state.batches;
+    this.#state = state;
     for (const batch of changed) {
       for (const refuted of batch.assignments.filter(isRefuted)) this.#seeRefuted(batch, refuted);
       const arrival = this.#arrivals.get(batch.batch);
       if (arrival !== undefined) this.#watch(arrival);
       else this.#computeAhead(batch);
+      this.#confidence?.see(batch, arrival);
       this.#report(batch);
       this.#streamed?.see(batch);
       this.#overdue?.see(batch, arrival !== undefined || candidateOf(state, batch, false) !== undefined, now);
     }
     if (!this.#hasStarted && changed.length > 0) this.#computeFixedSample();
+    this.#drawSamples();
     this.#checks.balance(progress, this.#sampling.size - this.#local.size - this.#checks.bought);
     for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) {
       if (!this.#backups.has(batch) && !this.#arrivals.has(batch)) void this.#backUp(batch);
@@ -235,7 +273,7 @@ export class SpotChecker {
     const before = this.#arrivals.get(batch.batch);
     const arrival = this.#register({ batch, root, final }, published);
     const [worker = NOBODY] = arrival.owners;
-    this.#tally.add(arrival, worker, published.length);
+    this.#tally.add(arrival, computingOwner(batch, arrival), published.length);
     const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
     // It is reported only after the review, so that a wrong bill does not hide a wrong task.
     const hasWrongBill = this.#billsOf(arrival).some((billed) => isMisbilled(billed, published));
@@ -244,6 +282,8 @@ export class SpotChecker {
     // A task that ran out of steps may be posted again at once, which a forged result must not cause.
     const waits = (this.#waits && (this.#job.final || !this.#isTrusted(arrival))) || published.some(isOutOfSteps);
     if (arrival.review === undefined) this.#sample(arrival, worker, published, waits);
+    else this.#drawSamples();
+    this.#checkNodes(arrival, this.#excludedNodes);
     for (const tickets of [this.#ahead, this.#backups]) {
       for (const ticket of tickets.get(batch.batch) ?? []) ticket.cancel();
       tickets.delete(batch.batch);
@@ -253,6 +293,26 @@ export class SpotChecker {
     uncleared.push(arrival);
     if (!waits && arrival.review === undefined) this.#handOut(arrival);
     this.#clear(arrival);
+  }
+
+  /** No further result is expected: draws all remaining checks, so that no result waits for later audits. */
+  drain(): void {
+    this.#isDrained = true;
+    this.#drawSamples();
+  }
+
+  /** Computes all results of some owners and nodes again, also those that are yet to arrive. */
+  suspect({ owners, nodes }: Suspects): void {
+    for (const owner of owners) this.#distrust(owner);
+    const added = new Set([...nodes].filter((node) => !this.#excludedNodes.has(node)));
+    for (const node of added) this.#excludedNodes.add(node);
+    for (const arrival of added.size > 0 ? this.#arrivals.values() : []) this.#checkNodes(arrival, added);
+  }
+
+  #checkNodes(arrival: Arrival, chosen: ReadonlySet<string>): void {
+    const isChosen = arrival.nodes?.map((node) => node !== undefined && chosen.has(node));
+    if (arrival.review === undefined && isChosen?.includes(true))
+      this.#checkSome(arrival, (at) => isChosen[at] === true);
   }
 
   /** Nobody else will do anything any more: computes the batches whose result was not accepted, and earlier backups. */
@@ -267,7 +327,7 @@ export class SpotChecker {
       }
     }
     this.#isFinished = true;
-    this.#drawSamples();
+    this.drain();
     this.#computeUnrecorded();
   }
 
@@ -312,6 +372,7 @@ export class SpotChecker {
     const arrival = this.#arrivalOf(candidate, published);
     this.heldBytes += bytesOf(published ?? []);
     if (!this.#arrivals.has(batch.batch) && this.#counted.has(batch.batch)) this.#counts.backups -= batch.count;
+    if (!this.#arrivals.has(batch.batch) && !this.#counted.has(batch.batch)) this.#heldTasks += batch.count;
     this.#arrivals.set(batch.batch, arrival);
     this.#watch(arrival);
     return arrival;
@@ -379,10 +440,11 @@ export class SpotChecker {
       const { index } = result;
       const isTrial = this.#local.isTrial(index);
       const isSecret = drawn.has(index) && !isTrial;
-      if (!isTrial) this.#samples?.add(worker, describing(result));
       if (this.#local.has(index)) this.#tally.pass(arrival, index, isSecret);
       else if (isSecret || isTrial) this.#check(describing(result)(), isSecret);
     }
+    const candidates = published.filter(({ index }) => !this.#local.isTrial(index)).map(describing);
+    this.#confidence?.add(arrival, this.#stateOf(arrival.batch), published, candidates);
     this.#nodes.sample(arrival, worker, () =>
       published.flatMap((result, position) => {
         const one = { node: arrival.nodes?.[position], isDrawn: drawn.has(result.index), describe: describing(result) };
@@ -392,15 +454,36 @@ export class SpotChecker {
     this.#drawSamples();
   }
 
+  /** The part of the job's results that has arrived; 1 if no more will. */
+  get #arrivedPart(): number {
+    return this.#isDrained ? 1 : (this.#counts.results + this.#heldTasks) / Number(this.#job.spec.taskCount);
+  }
+
+  /** Whether results are held until later audits cover them, which spares this machine a slow sample. */
+  get #awaitsAudits(): boolean {
+    return this.#waits && this.#confidence?.expectsAudits === true;
+  }
+
   /** How much of each worker's sample has to be checked by now. A reader that waits relies on each result that it gets. */
   get #duePart(): number {
-    return this.#waits || this.#isFinished ? 1 : this.#counts.results / Number(this.#job.spec.taskCount);
+    const canWait = !this.#waits || (this.#awaitsAudits && this.heldBytes < AWAITING_BYTES);
+    return canWait ? this.#arrivedPart : 1;
   }
 
   #drawSamples(): void {
-    for (const drawn of [this.#samples, this.#nodes].flatMap((one) => one?.draw(this.#duePart) ?? [])) {
-      if (drawn.arrival.review === undefined) this.#check(drawn, true);
-    }
+    const part = this.#duePart;
+    this.#confidence?.draw(part);
+    if (this.#arrivedPart === 1 && this.#state !== undefined) this.#confidence?.checkLapses(this.#state);
+    for (const drawn of this.#nodes.draw(this.#waits ? 1 : part)) this.#checkSampled(drawn);
+    if (this.#awaitsAudits && part === 1) this.#clearAll();
+  }
+
+  #checkSampled(drawn: Drawn): void {
+    if (drawn.arrival.review === undefined) this.#check(drawn, true);
+  }
+
+  #clearAll(): void {
+    for (const [head] of this.#uncleared.values()) if (head !== undefined) this.#clear(head);
   }
 
   /** @param isSecret Whether the worker could not know that this result would be checked. */
@@ -413,10 +496,14 @@ export class SpotChecker {
       if (isRight === undefined) this.#failCheck(arrival);
       if (isRight === true) this.#tally.pass(arrival, leaf.taskIndex, isSecret);
       if (isRight === false) this.#review(arrival, leaf);
-      else if (arrival.isHandedOut && this.#local.compare(leaf) === "equal")
-        this.#options.onConfirmed?.([leaf.taskIndex]);
+      else if (arrival.isHandedOut && this.#local.compare(leaf) === "equal") this.#confirm(leaf.taskIndex);
       this.#clear(arrival);
     });
+  }
+
+  #confirm(task: number): void {
+    this.#compared.add(task);
+    this.#options.onConfirmed?.([task]);
   }
 
   #failCheck(arrival: Arrival): void {
@@ -435,8 +522,9 @@ export class SpotChecker {
   #clear(arrival: Arrival): void {
     const [worker = NOBODY] = arrival.owners;
     const uncleared = this.#uncleared.get(worker) ?? [];
-    const isDone = ({ pending, review }: Arrival): boolean =>
-      review === undefined ? pending === 0 : review === "done";
+    const isCovered = (one: Arrival): boolean => !this.#awaitsAudits || this.#confidence?.covers(one) === true;
+    const isDone = (one: Arrival): boolean =>
+      one.review === undefined ? one.pending === 0 && (one.isHandedOut || isCovered(one)) : one.review === "done";
     for (let head = uncleared[0]; head !== undefined && isDone(head); head = uncleared[0]) {
       uncleared.shift();
       if (head.review !== undefined) continue;
@@ -458,7 +546,11 @@ export class SpotChecker {
   }
 
   #marked(results: readonly TaskResult[], rest: "sampled" | "unchecked"): TaskResult[] {
-    return results.map((one) => ({ ...one, check: this.#isEqual(one) ? "recomputed" : rest }));
+    return results.map((one) => {
+      if (!this.#isEqual(one)) return { ...one, check: rest };
+      this.#compared.add(one.index);
+      return { ...one, check: "recomputed" };
+    });
   }
 
   /** Computes all of a batch. @param wrong A result in it that is proved wrong. */
@@ -497,6 +589,7 @@ export class SpotChecker {
     const atFault = isRight ? [...arrival.owners].slice(0, arrival.isRefuted ? 1 : 0) : arrival.owners;
     for (const owner of atFault) this.#nodes.blame(owner, arrival, positions);
     this.#report(this.#stateOf(batch.batch));
+    for (const task of tasksOf(batch)) this.#compared.add(task);
     const confirmed = tasksOf(batch).filter((_, at) => isRight || !truth.corrections.has(at));
     if (arrival.isHandedOut && confirmed.length > 0) this.#options.onConfirmed?.(confirmed);
     this.#emit(arrival, arrival.isHandedOut ? corrected : results);
@@ -547,10 +640,8 @@ export class SpotChecker {
     if (arrival.review === "running") this.#uncleared.set(worker, [arrival, ...(this.#uncleared.get(worker) ?? [])]);
   }
 
-  /** A confidence holds for a worker as a whole, so its pseudonyms must not spare it any check. */
   #mayBlameNodes(owner: string): boolean {
-    const { confidence, redoesWorkers } = this.#options;
-    return confidence === undefined && redoesWorkers !== true && !this.#dishonest.has(owner);
+    return this.#options.redoesWorkers !== true && !this.#dishonest.has(owner);
   }
 
   #checkSome(arrival: Arrival, isChosen: (position: number) => boolean): void {
@@ -592,7 +683,10 @@ export class SpotChecker {
       this.#options.onBackup?.(Number(number));
       this.#counts.backups += batch.count;
       const streamed = this.#streamed?.rootOf(number);
-      if (streamed !== undefined) this.#tally.close({ batch: number, root: streamed });
+      if (streamed !== undefined) {
+        this.#tally.close({ batch: number, root: streamed });
+        for (const task of tasks) this.#compared.add(task);
+      }
       this.#count(batch);
       if (!isMeasured) {
         const root = toHex(resultTree(results.map((one, at) => leafOf(tasks[at] as number, one))).root) as ResultRoot;
@@ -629,9 +723,11 @@ export class SpotChecker {
   }
 
   #count({ batch, count }: BatchState): void {
-    if (!this.#counted.has(batch)) this.#counts.results += count;
+    if (this.#counted.has(batch)) return;
     this.#counted.add(batch);
-    this.#drawSamples();
+    this.#counts.results += count;
+    if (this.#arrivals.has(batch)) this.#heldTasks -= count;
+    else this.#drawSamples();
   }
 
   #forgetOutputs(arrival: Arrival): void {
@@ -660,6 +756,10 @@ export class SpotChecker {
     return this.#batches.get(batch) ?? untouched(this.#job.spec, batch);
   }
 }
+
+/** Beside a confidence, the share is only this machine's own look at the job, and does not grow beyond one worker's sample. */
+const defaultShare = ({ taskCount }: JobSpec, confidence: number | undefined): number =>
+  confidence === undefined ? CHECKED_SHARE : Math.min(CHECKED_SHARE, checksFor(confidence) / Number(taskCount));
 
 const tasksOf = ({ firstTask, count }: BatchState): number[] =>
   Array.from({ length: count }, (_, position) => Number(firstTask) + position);

@@ -6,7 +6,7 @@ export interface CheckDepth {
   readonly fewestChecks?: number | undefined;
   /** Workers that have unchecked results, and have passed no secret check. */
   readonly uncheckedWorkers: number;
-  /** The confidence that was asked for, once all checks that it needs are done. */
+  /** The job's confidence, once all checks that it needs are done. */
   readonly confidence?: number | undefined;
 }
 
@@ -82,6 +82,13 @@ export class Tally {
     if (wasSecret === undefined) counts.worker.unchecked--;
     if (isSecret && wasSecret !== true) counts.worker.passed++;
     counts.checked.set(task, isSecret || wasSecret === true);
+  }
+
+  /** A second owner has computed the same results, which counts as one secret check. */
+  agree({ batch, root }: Batch): void {
+    const counts = this.#batches.get(batch);
+    if (counts?.root === root) counts.worker.passed++;
+    this.close({ batch, root });
   }
 
   /** All results of a batch are checked or replaced. */

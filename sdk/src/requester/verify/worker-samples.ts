@@ -36,20 +36,35 @@ export class WorkerSamples<Result> {
     this.#changed.add(worker);
   }
 
+  /** Has the next draw look at a worker whose credit has changed. */
+  reconsider(worker: string): void {
+    this.#changed.add(worker);
+  }
+
+  /** Whether all of a worker's sample is drawn, apart from so many checks that it has passed in another way. */
+  isDrawn(worker: string, credit: number): boolean {
+    return this.#first(worker, this.#size - credit).every(({ isDrawn }) => isDrawn);
+  }
+
   /**
    * The results that have become due for a check. Later results push some out of the sample, so drawing only a part of it while
    * the job runs saves checks.
    *
    * @param part Of each sample, from 0 to 1.
+   * @param creditOf The checks that a worker has passed in another way.
    */
-  draw(part: number): Result[] {
+  draw(part: number, creditOf: (worker: string) => number = () => 0): Result[] {
     const due = Math.ceil(part * this.#size);
     const workers = [...(due > this.#due ? this.#samples : this.#changed).keys()];
     this.#due = due;
     this.#changed.clear();
-    const entries = workers.flatMap((worker) => this.#samples.get(worker)?.slice(0, due) ?? []);
+    const entries = workers.flatMap((worker) => this.#first(worker, due - creditOf(worker)));
     const fresh = entries.filter(({ isDrawn }) => !isDrawn);
     for (const entry of fresh) entry.isDrawn = true;
     return fresh.map(({ result }) => result);
+  }
+
+  #first(worker: string, count: number): Entry<Result>[] {
+    return this.#samples.get(worker)?.slice(0, Math.max(0, count)) ?? [];
   }
 }

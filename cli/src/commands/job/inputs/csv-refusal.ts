@@ -16,6 +16,11 @@ function refusalOf(name: string, problem: TableProblem): Error {
       ? cliError("INPUTS_EMPTY", `${name} has no rows below its header.`, { hint: NO_HEADER_HINT })
       : cliError("INPUTS_EMPTY", `${name} has no rows.`);
   }
+  if (problem.kind === "nameless") {
+    return cliError("USAGE", "--rows needs column names, but --header-line 0 says that there are none.", {
+      hint: "Add a header to the table, or use --rows cells.",
+    });
+  }
   const { line } = problem;
   switch (problem.kind) {
     case "noNames":
@@ -36,6 +41,12 @@ function refusalOf(name: string, problem: TableProblem): Error {
       const what = `could be a row of data or the ${problem.mayBe} of the other rows`;
       return cliError("USAGE", `${name}, line ${line} ${what}: ${excerpt(problem.text)}`, {
         hint: "To make it a task, give --all-rows. To skip rows of units and totals, give --no-all-rows.",
+      });
+    }
+    case "sameNames": {
+      const which = problem.name === "" ? "have no name" : `are called "${excerpt(problem.name)}"`;
+      return cliError("USAGE", `${name}, line ${line}: two columns ${which}.`, {
+        hint: "Give each column a unique name.",
       });
     }
     case "quotes":

@@ -1,16 +1,15 @@
 import {
+  type RowForm,
   rowText,
+  rowWriter,
   type SummaryLines,
   type TableHead,
   tableHead,
   tableRecords,
   type WrittenRecord,
 } from "@conun/sdk/tables";
-import { cliError } from "../../../errors.ts";
 import { refuseTable } from "./csv-refusal.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
-
-export type RowForm = "cells" | "header" | "objects";
 
 export interface TableOptions {
   /** What a task reads of its row: the `cells` alone, those below a `header` with their names, or JSON `objects`. */
@@ -37,17 +36,12 @@ const NAMED = 5;
  */
 export async function readTable(text: Text, options: TableOptions, isHeader?: IsHeader): Promise<Reading> {
   const { rows: form = "cells", headerLine, allRows } = options;
-  if (headerLine === 0 && form !== "cells") {
-    throw cliError("USAGE", `--rows ${form} needs column names, but --header-line 0 says that there are none.`, {
-      hint: "Add a header to the table, or use --rows cells.",
-    });
-  }
   // Whoever asks for the columns' names has a header.
   const known = { headerLine, isHeader: form === "cells" ? isHeader : () => true };
   const head = await tableHead(text.lines, known).catch((error: unknown) => refuseTable(text.name, error));
   const hasNames = head.names.line > 0;
   const columns = hasNames ? head.names.cells : head.names.cells.map((_, column) => String(column + 1));
-  const write = writerOf(form, head, `${text.name}, line ${head.names.line}`);
+  const write = writerOf(form, head, text);
   let found: SummaryLines = { units: [], totals: [], doubtful: [] };
   let differsFromCsv = false;
   const records = async function* (): AsyncGenerator<WrittenRecord> {
@@ -92,16 +86,12 @@ export function cellsNote(columns: readonly string[]): string {
   return `${order} (--rows objects or --rows header includes the names)`;
 }
 
-function writerOf(form: RowForm, { names, namesText }: TableHead, where: string): (row: WrittenRecord) => string {
-  if (form === "cells") return ({ text }) => text;
-  const columns = names.cells;
-  const twice = columns.find((name, at) => columns.indexOf(name) !== at);
-  if (twice !== undefined) {
-    const which = twice === "" ? "have no name" : `are called "${excerpt(twice)}"`;
-    throw cliError("USAGE", `${where}: two columns ${which}.`, { hint: "Give each column a unique name." });
+function writerOf(form: RowForm, head: TableHead, { name }: Text): (row: WrittenRecord) => string {
+  try {
+    return rowWriter(form, head);
+  } catch (error) {
+    return refuseTable(name, error);
   }
-  if (form === "header") return ({ text }) => `${namesText}\n${text}\n`;
-  return ({ cells }) => JSON.stringify(Object.fromEntries(columns.map((name, column) => [name, cells[column]])));
 }
 
 function guessNote({ name }: Text, { names }: TableHead): string {

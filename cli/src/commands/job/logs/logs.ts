@@ -1,12 +1,10 @@
 import type { Job, JobId, LogEntry } from "@conun/sdk";
 import { chainTime, leasesOf, type Names, readNames, taskCounts } from "@conun/sdk/internal/status";
-import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Output, toJson } from "../../../output/output.ts";
-import { attachJob, shortId } from "../job-id.ts";
-import { privateReader } from "../private-reader.ts";
-import { readRecord } from "../record/record.ts";
-import { inputIndex, inputNamed, numberWarning, taskInJob } from "../record/task-numbers.ts";
+import { shortId } from "../job-id.ts";
+import { openTask } from "../open-task.ts";
+import { inputIndex } from "../record/task-numbers.ts";
 import { isInStream } from "../track/task-stream.ts";
 import { RunNotes } from "./run-notes.ts";
 import { printStreamLogs } from "./stream-logs.ts";
@@ -22,15 +20,8 @@ export async function logsCommand(
   const { out } = context;
   const left = new AbortController();
   const signal = AbortSignal.any([context.signal, left.signal]);
-  await using conun = await connect(context, { signer: "optional" });
-  const found = await attachJob(context, conun, id);
-  await using unlocked = await privateReader(context, conun, found);
-  const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
-  const record = await readRecord(job.id);
-  const task = typeof which === "string" ? inputNamed(record, which) : which;
-  const warning = typeof which === "number" ? numberWarning(record, which) : undefined;
-  if (warning !== undefined) out.note(warning);
-  const asked = task === undefined ? undefined : taskInJob(record, task);
+  await using opened = await openTask(context, id, which);
+  const { conun, job, record, index: task, task: asked } = opened;
   const write = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
   let isEmpty = true;
   const print: Printer = (entry, streamJob) => {
@@ -42,7 +33,7 @@ export async function logsCommand(
   process.stdout.once("error", () => left.abort());
   try {
     if (task === undefined && isInStream(job)) {
-      await printStreamLogs(unlocked ?? conun, job, { follow, print, signal });
+      await printStreamLogs(conun, job, { follow, print, signal });
     } else {
       for await (const entry of job.logs({ task: asked, follow, retries: record.retries, signal })) {
         await print({ ...entry, task: inputIndex(record, entry.task) });

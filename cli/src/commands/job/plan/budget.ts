@@ -6,11 +6,11 @@ import {
   type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
-  NOBODY,
   type PreparedJob,
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
+import { isLocalConfidence, plannedConfidence } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
@@ -19,7 +19,7 @@ import { labPlan } from "../../../lab/plan.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import { pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
-import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
+import { checkedBy, estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
 import { withInputNumbers } from "../record/task-numbers.ts";
 import { originsOf } from "../results/origins.ts";
 import { topUpFailure } from "../submit/top-up.ts";
@@ -48,8 +48,8 @@ import {
   describeRefusal,
   describeSameness,
   describeSlowness,
-  QUORUM_WARNING,
   requireAble,
+  stopsAtDifference,
 } from "./warnings.ts";
 
 export interface Agreed
@@ -91,7 +91,11 @@ export async function agreeOnBudget(
   program: LoadedProgram,
   inputs: () => TaskInputs,
   options: JobOptions &
-    Pick<WaitingOptions, "check"> & { readonly stream?: boolean; readonly native?: boolean | undefined },
+    Pick<WaitingOptions, "check" | "maxCoins"> & {
+      readonly wait?: boolean | undefined;
+      readonly stream?: boolean;
+      readonly native?: boolean | undefined;
+    },
   { taskCount, reused, rows, indexes, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
@@ -123,13 +127,11 @@ export async function agreeOnBudget(
     onTopUpError: (error) => warn(topUpFailure(error)),
     onCheckpointsRefused: (error) => warn(describeNoCheckpoints(error, words)),
   } satisfies Partial<Agreed>;
+  const isChallenging = options.wait !== false && options.maxCoins !== 0n;
   const money = () => [ratesOf(client.chainId, client.money), readerOf(context)] as const;
-  const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string => shortPlan(plan, budget, ...money());
+  const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
+    shortPlan({ ...plan, isChallenging }, budget, ...money());
   if (options.budget !== undefined && !context.dryRun && context.yes) {
-    // Before the upload, and also if the key finds a job, which is not planned again.
-    const { resolver } = estimateOptions(options);
-    const isQuorumAsked = resolver === "votes" || resolver === NOBODY;
-    if (isQuorumAsked) warn(QUORUM_WARNING);
     return {
       ...early,
       budget: options.budget,
@@ -140,12 +142,14 @@ export async function agreeOnBudget(
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
+        const guarantee = guaranteeOf(spec, { ...program.traits, isPrivate: options.private });
         const plan = {
           spec,
           measured,
           expected: cost.expected,
           check: options.check,
-          confidence: options.confidence,
+          confidence: await plannedConfidence(client, options, { spec, measured, guarantee }),
+          isCheckedLocally: isLocalConfidence(options.confidence),
           isDeterministic,
         };
         const budget = spec.budget + runBudget;
@@ -153,13 +157,8 @@ export async function agreeOnBudget(
         const names = await readNames(client, context.signal);
         const trusted = poolPlan({ ...prepared, ...plan }, names, budget, ...money());
         const long = trusted === undefined ? await longPlan(context, conun, plan, budget, options) : undefined;
-        const whole = {
-          ...prepared,
-          ...plan,
-          guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
-        };
+        const whole = { ...prepared, ...plan, guarantee };
         context.out.note(long ?? (words.isLab ? labPlan(whole, names) : (trusted ?? usual)), "plan");
-        if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
         if (trusted === undefined) warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
@@ -168,16 +167,15 @@ export async function agreeOnBudget(
     };
   }
   const { signal } = context;
-  const asked = { ...estimateOptions(options), taskCount, onWarning, ...early };
+  const asked = { ...estimateOptions(options), checkedBy: checkedBy(options), taskCount, onWarning, ...early };
   const estimate = await estimateTold(context, conun, program, inputs(), asked);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const shown = { ...estimate, check: options.check, confidence: options.confidence, isDeterministic, stepsPerSecond };
+  const shown = { ...estimate, check: options.check, isDeterministic, stepsPerSecond };
   const names = await readNames(client, context.signal);
   const trusted = poolPlan(shown, names, budget, ...money());
-  if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured, words);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {
@@ -190,7 +188,8 @@ export async function agreeOnBudget(
   const warnings = warningsOf({ ...estimate, measured: numbered(estimate.measured) }, client);
   const usual = trusted ?? long ?? (context.verbose ? planLines(shown, readerOf(context)) : short(shown, budget));
   const plan = words.isLab && usual !== long ? labPlan(shown, names) : usual;
-  context.out.note([plan, ...warnings].join("\n\n"), "plan");
+  // The plan's warnings would repeat the refusal.
+  if (!stopsAtDifference(estimate.measured, isUnseen)) context.out.note([plan, ...warnings].join("\n\n"), "plan");
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : [])
     context.out.note(`task ${indexes?.[task] ?? task} is ${origin}`);

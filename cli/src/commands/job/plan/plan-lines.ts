@@ -1,6 +1,6 @@
 import { duration } from "@conun/cli-kit";
 import { batchCount, type Estimate, expectedWindow, type Measurement, NOBODY } from "@conun/sdk";
-import { checksFor } from "@conun/sdk/internal/request";
+import { checksFor, extraAuditShare, mayBuyChecks } from "@conun/sdk/internal/request";
 import { pricePerHour, type Rates } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";
@@ -16,8 +16,14 @@ export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   hasOwnRate: config.con_price !== undefined,
 });
 
-/** The options `--check` and `--confidence`. */
-export type Checking = { readonly check?: number | undefined; readonly confidence?: number | undefined };
+/** The option `--check`, and the job's confidence. */
+export type Checking = {
+  readonly check?: number | undefined;
+  readonly confidence?: number | undefined;
+  readonly isCheckedLocally?: boolean;
+  /** Whether the command stays, and challenges the wrong results that it finds. */
+  readonly isChallenging?: boolean;
+};
 type Plan = Pick<Estimate, "spec" | "measured">;
 
 /** The plan that is printed without `--verbose`. @param budget Wei that the job may cost at most. */
@@ -42,26 +48,28 @@ export function shortPlan(
   ]);
 }
 
-/** What `--confidence` costs. How many workers will take part is not known yet. */
+/** What the checks of the job's confidence cost. How many workers will take part is not known yet. */
 export function confidenceRows(plan: Plan & Checking): Row[] {
-  const work = confidenceWork(plan);
-  return work === undefined ? [] : [["checks", `${work}; that uses none of the budget`]];
+  return [["checks", confidenceWork(plan)]];
 }
 
-export function confidenceWork({ spec, measured, confidence }: Plan & Checking): string | undefined {
-  if (confidence === undefined) return undefined;
+export function confidenceWork(plan: Plan & Checking): string | undefined {
+  const { spec, measured, check, confidence } = plan;
+  const isLocal = plan.isCheckedLocally === true;
+  if (confidence === undefined || check === 0) return undefined;
+  if (check === 1) return "this machine recomputes every task";
+  const goal = `for a confidence of ${confidence}`;
+  const audited = isLocal ? 0 : extraAuditShare(spec);
+  const percent = `${Math.round(100 * audited)} %`;
+  if (audited === 1) return `${goal}, a second worker repeats every task, which is half of the cost`;
+  if (audited > 0) return `${goal}, a second worker repeats ${percent} of the tasks; the cost includes that`;
+  if (!isLocal && spec.replicas > 1) return `${goal}, the workers of each batch check each other`;
   const [tasks, checks] = [Number(spec.taskCount), checksFor(confidence)];
-  const timeOf = (some: number): string => {
-    if (measured === undefined) return "";
-    const seconds = taskSecondsOf(measured) * some;
-    if (seconds < 1 && !measured.cut) return "";
-    return ` (${costBound(measured)} ${duration(Math.max(1, seconds))} on one thread)`;
-  };
-  const work =
-    tasks <= checks
-      ? `every task${timeOf(tasks)}`
-      : `${checks} or more results of each worker${timeOf(checks)}, and at most all ${tasks.toLocaleString("en")}${timeOf(tasks)}`;
-  return `for a confidence of ${confidence}, this machine recomputes ${work}`;
+  const seconds = measured === undefined ? 0 : taskSecondsOf(measured) * Math.min(tasks, checks);
+  const work = `${goal}, this machine recomputes ${tasks <= checks ? "every task" : `${checks} or more results of each worker`}`;
+  if (seconds < 1 && !measured?.cut) return `${work}, at no cost`;
+  const bought = !isLocal && mayBuyChecks(spec) ? ", or buys checks from the budget if it is too slow" : "";
+  return `${work} (${costBound(measured)} ${duration(Math.max(1, seconds))} on one thread)${bought}`;
 }
 
 function describeBudget({ spec, measured }: Plan, budget: bigint): string {
@@ -107,7 +115,8 @@ export function describeTasks({ spec, measured }: Plan): string {
   return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread${startUpText(measured)}`;
 }
 
-export function describeGuarantee({ resolver, replicas }: Plan["spec"], { check }: Checking): string {
+export function describeGuarantee({ resolver, replicas }: Plan["spec"], { check, isChallenging }: Checking): string {
+  if (resolver !== NOBODY && check !== 0 && isChallenging) return "spot-checked, and challenged if wrong";
   if (resolver !== NOBODY)
     return `${check === 0 ? "not spot-checked (--check 0), but" : "spot-checked and"} open to fraud proofs`;
   return replicas === 1 ? "a single worker is trusted" : `${replicas} workers must agree`;
@@ -165,7 +174,8 @@ function describeRisk({ spec, measured, check, confidence }: Estimate & Checking
   if (measured?.trial) return `the tasks still run locally, and the job is cancelled if they fail or never end; ${cap}`;
   if (measured?.cut) return `a task did not finish locally; it may reach its step limit and still be paid; ${cap}`;
   if (spec.resolver !== NOBODY && check === 0) return `spot checks are off, so wrong results may go undetected; ${cap}`;
-  if (confidence !== undefined) return `errors in less than a tenth of a worker's results may go undetected; ${cap}`;
+  if (spec.resolver !== NOBODY && confidence !== undefined)
+    return `a worker that forges less than a tenth may go undetected; ${cap}`;
   if (spec.resolver !== NOBODY) return `results are spot-checked, so a rare wrong one may go undetected; ${cap}`;
   if (spec.replicas === 1) return `a single worker is trusted, and is paid even for a wrong result; ${cap}`;
   return `${spec.replicas} colluding workers can get a wrong result accepted; ${cap}`;

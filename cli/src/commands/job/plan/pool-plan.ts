@@ -1,6 +1,7 @@
 import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
-import { threadHoursText } from "@conun/sdk/internal";
+import { CHECKED_SHARE, threadHoursText } from "@conun/sdk/internal";
 import { describeTimeLimit, OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
+import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
 import { decodeExtension, type Rates } from "@conun/sdk/protocol";
@@ -25,9 +26,19 @@ export const MAY_DIFFER: readonly Row[] = [
   ["", "By default, tasks run on their own Linux system, in the folder /out, with UTC and the C locale."],
 ];
 
-export function checksText({ check }: Checking, isTrusted: boolean): string {
-  if (isTrusted && check === undefined) return "jobs of 50 tasks or more are spot-checked as they run";
-  return `results are ${check === 0 ? "not checked" : "spot-checked"}`;
+/** The spot checks that a lab's job can get. */
+export function checksText({ spec, check, isDeterministic }: PoolPlan, { directory }: Names): string {
+  if (check === 0) return "results are not checked";
+  const isTrusted = check === undefined && trustedPoolIn(directory, spec) !== undefined;
+  const leastTasks = 1 / CHECKED_SHARE;
+  if (isTrusted && spec.taskCount < leastTasks) return `a job of fewer than ${leastTasks} tasks gets no spot checks`;
+  // This machine checks WebAssembly itself, but a container's check needs another owner's machine.
+  const owners = new Set(directory?.machines.map(({ owner }) => owner));
+  if (!isDeterministic && decodeExtension(spec).pool === directory?.pool?.id && owners.size < 2)
+    return "results are not checked until the lab has a second machine";
+  return isTrusted
+    ? `up to one result in ${leastTasks} is spot-checked while the job runs`
+    : "results are spot-checked";
 }
 
 export function limitsText(spec: PoolPlan["spec"]): string {
@@ -68,7 +79,7 @@ export function poolPlan(
         ["usage", `${bound} ${threadHoursText(expected)}; only the time used counts against your quota`],
         ["", unknown && stepsPerSecond ? describeTimeLimit(spec, stepsPerSecond) : undefined],
         ["reserved", `${threadHoursText(budget)} (${aboutCon(budget)}), until the job ends`],
-        ["guarantee", `The lab's machines are trusted, and ${checksText(plan, names.isTrusted(pool))}.`],
+        ["guarantee", `The lab's machines are trusted, and ${checksText(plan, names)}.`],
         [
           "data",
           guarantee.isPrivate ? guarantee.privacy : "Other invited users can read it, unless the job is private.",

@@ -11,10 +11,6 @@ import { quoted, quotedEnd, wordsOf } from "../../../output/words.ts";
 import { adviceOn } from "../../program/advice.ts";
 import { outcome } from "../results/results.ts";
 
-/** The accepted limit of quorum jobs, shown before one is paid for. */
-export const QUORUM_WARNING =
-  "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
-
 /** Prints the SDK's warnings, which an estimate and its posting both give. */
 export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void {
   const printed = new Set<string>();
@@ -75,6 +71,12 @@ export function describeSameness(measured: Measurement | undefined): string | un
   return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed. For a .wasm file, the clock is such a seed, because it is the same in every task`;
 }
 
+/** Whether {@link requireAble} refuses the job because the sandbox has ended a task whose result would differ. */
+export function stopsAtDifference(measured: Measurement | undefined, isUnseen: boolean): boolean {
+  const { failures = [], tasks = 0 } = measured ?? {};
+  return (isUnseen || failures.length === tasks) && failures.some(({ code }) => differenceKind(code) !== undefined);
+}
+
 /** @throws CliError `PROGRAM_FAILED` if the sandbox ended a task because its result would differ from a native run. */
 function requireNoDifference(failures: NonNullable<Measurement["failures"]>, lead: string): void {
   for (const { task, code, log } of failures) {
@@ -83,7 +85,10 @@ function requireNoDifference(failures: NonNullable<Measurement["failures"]>, lea
     const { cause, remedy } = DIFFERENCES[kind];
     const message = `${lead}: task ${task} would give another result than on your machine. ${cause}`;
     const place = quotedEnd(Buffer.from(new TextDecoder().decode(log).replace(differenceText(kind), "").trim()));
-    throw cliError("PROGRAM_FAILED", `${message}\n${place}`.trimEnd(), { hint: remedy, details: { task } });
+    throw cliError("PROGRAM_FAILED", `${message}\n${place}`.trimEnd(), {
+      hint: remedy,
+      details: { task, difference: kind },
+    });
   }
 }
 
@@ -103,7 +108,7 @@ export function requireAble(measured: Measurement | undefined, isUnseen: boolean
   const { failures = [], tasks = 0 } = measured ?? {};
   const [first] = failures;
   const lead = stage === "posted" ? "The local trial failed" : "Nothing was posted";
-  if (isUnseen || failures.length === tasks) requireNoDifference(failures, lead);
+  if (stopsAtDifference(measured, isUnseen)) requireNoDifference(failures, lead);
   if (first === undefined || failures.length < tasks) return;
   const words = quoted(first.log);
   const advice = adviceOn(words);

@@ -68,7 +68,12 @@ export const commandIdentity = z.object({
 
 /** Job, batch and result root of the results that could still be refuted. */
 const roots = z.array(z.tuple([z.string(), decimal, z.string()]));
-const ending = z.object({ trust: z.string().optional(), roots: roots.optional() });
+const ending = z.object({
+  trust: z.string().optional(),
+  roots: roots.optional(),
+  /** Jobs with results of a public fleet's nodes, which may be excluded long after those results are final. */
+  fleetJobs: z.array(z.string()).optional(),
+});
 const run = z.object({ id: z.string().regex(/^[\w-]+$/), command: commandIdentity.optional(), ...ending.shape });
 
 const folderState = z.object({
@@ -140,7 +145,11 @@ export function applyChange(state: FolderState, change: FolderChange): void {
       state.tables.push(change.digest);
       return;
     case "ended": {
-      Object.assign(state.runs[change.run] ?? {}, { trust: change.trust, roots: change.roots });
+      Object.assign(state.runs[change.run] ?? {}, {
+        trust: change.trust,
+        roots: change.roots,
+        fleetJobs: change.fleetJobs,
+      });
       const costs = new Map(change.costs);
       for (const { run, task = 0, result } of allEntries(state)) {
         if (run !== change.run || result === undefined) continue;
@@ -180,9 +189,12 @@ export const hasSucceeded = ({ result }: Pick<Entry, "result">): boolean =>
 export interface Refreshed {
   /** The runs whose checked results still stand. */
   readonly runs: ReadonlySet<number | undefined>;
+  /** The runs with results of a suspect worker or node that could not be checked again. Not even final ones stand. */
+  readonly doubted: ReadonlySet<number | undefined>;
   /** Unix seconds at which their last challenge window ends, if the command does not wait for it. */
   readonly windowEnd: number | undefined;
 }
 
 export const isConfirmed = ({ run, result }: Entry, earlier: Refreshed | undefined): boolean =>
-  result?.status === "final" || (result?.status === "checked" && earlier?.runs.has(run) === true);
+  earlier?.doubted.has(run) !== true &&
+  (result?.status === "final" || (result?.status === "checked" && earlier?.runs.has(run) === true));

@@ -51,6 +51,8 @@ export interface Collected {
   /** The rows of that text. */
   readonly rows: readonly Row[];
   readonly writer: ResultWriter;
+  /** Tasks whose checks could not be computed. */
+  readonly unchecked: number;
   /** Unix seconds at which the last challenge window ends; undefined if the results are final. */
   readonly windowEnd: number | undefined;
   /** Undefined if all tasks have a result, and none failed. */
@@ -141,7 +143,6 @@ export async function writeResults(
     // Unchecked results never replace a file.
     const files = revealed ? undefined : new NotFinalFolder(job, folder, writer, screen, isTrusted);
     const sink: ResultSink = {
-      out,
       streams: true,
       // Programs that read JSON show warnings from the notes.
       showsLogged: context.out.format !== "json" && !isEarlier,
@@ -213,7 +214,6 @@ export async function writeResults(
     failed,
     ...(logged.length > 0 && { logged }),
     ...(checkpoints.tasks > 0 && { checkpoints: checkpoints.tasks }),
-    ...(summary.exclusions && { exclusions: summary.exclusions }),
     spent,
     refunded,
     checked: run?.checked,
@@ -253,7 +253,7 @@ export async function writeResults(
   const headline =
     speed && speedText(computed, speed, words.worker) + disputesText(speed, secondsUntil(screen.disputedUntil));
   const text = headline === undefined || computed === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
-  return { value, text, rows, writer, windowEnd, failure };
+  return { value, text, rows, writer, unchecked: summary.checked.unchecked, windowEnd, failure };
 }
 
 /**

@@ -2,9 +2,8 @@
 import { existsSync } from "node:fs";
 import { appendFile, constants, cp, readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { spreadsheetText } from "@conun/sdk/internal";
 import { renameWhenFree, temporaryBeside } from "@conun/sdk/internal/node";
-import Papa from "papaparse";
+import { csvLine } from "@conun/sdk/tables";
 import { makeFolder, writing } from "../../../files.ts";
 import { INDEX } from "./names.ts";
 
@@ -53,9 +52,9 @@ export class EarlierFolder {
     if (moved.length === 0) return undefined;
     const folder = await this.open(moved.map(({ name }) => name));
     const index = join(folder, INDEX);
-    const rows = moved.map(({ name, input = "", status, job = "" }) => [name, input, status, job].map(spreadsheetText));
+    const rows = moved.map(({ name, input = "", status, job = "" }) => csvLine([name, input, status, job]));
     const head = existsSync(index) ? "" : EARLIER_HEAD;
-    await writing(index, appendFile(index, `${head}${Papa.unparse(rows, { newline: "\n" })}\n`));
+    await writing(index, appendFile(index, `${head}${rows.join("\n")}\n`));
     for (const { path, name } of moved) await moveTo(path, join(folder, name));
     return this.#name;
   }

@@ -55,6 +55,7 @@ export class Recorder implements AsyncDisposable {
   readonly #sources = new Map<number, { readonly jobId: string; readonly root: string | undefined }>();
   /** Undefined for long tasks, whose results depend on earlier jobs too. */
   #roots: Map<string, Roots[number]> | undefined = new Map();
+  readonly #fleetJobs = new Set<string>();
 
   constructor(out: string, state: FolderState, jobId: string, options: RecorderOptions) {
     this.state = state;
@@ -87,14 +88,15 @@ export class Recorder implements AsyncDisposable {
 
   /** Notes what a result rests on, before it is written. @param source The job or retry that has delivered it. */
   async noteSource(result: TaskResult, source: string): Promise<void> {
-    const { index, batch, root, repost, check, segments, final } = result;
+    const { index, batch, root, repost, check, segments, final, node } = result;
     if (!this.#programs.has(source)) this.#programs.set(source, await this.#options.programOfRetry(source));
     const jobId = repost ?? source;
     const mayChange = !final && segments === undefined && jobId === this.state.runs[this.#run]?.id;
     this.#sources.set(index, { jobId: source, root: mayChange ? root : undefined });
     if (segments !== undefined) this.#roots = undefined;
-    if (check !== "recomputed" && check !== "corrected")
-      this.#roots?.set(`${jobId} ${batch} ${root}`, [jobId, String(batch), root]);
+    if (check === "recomputed" || check === "corrected") return;
+    this.#roots?.set(`${jobId} ${batch} ${root}`, [jobId, String(batch), root]);
+    if (node !== undefined) this.#fleetJobs.add(jobId);
   }
 
   resultAt(index: number): RecordedResult | undefined {
@@ -177,7 +179,8 @@ export class Recorder implements AsyncDisposable {
       return [task, cost?.toString() ?? null];
     });
     const roots = status === "checked" ? this.#roots?.values().toArray() : undefined;
-    await this.#change({ type: "ended", run: this.#run, status, trust, roots, costs });
+    const fleetJobs = this.#fleetJobs.size > 0 ? [...this.#fleetJobs] : undefined;
+    await this.#change({ type: "ended", run: this.#run, status, trust, roots, fleetJobs, costs });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

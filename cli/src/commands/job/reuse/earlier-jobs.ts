@@ -1,5 +1,5 @@
-/** Brings up to date the results that earlier commands left before they were final. */
-import { describeError, type JobId, progressOf } from "@conun/sdk";
+/** Brings up to date the results that earlier commands left before they were final, or whose worker has become suspect. */
+import { describeError, type Job, type JobId, progressOf } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -21,8 +21,8 @@ import { ResultsFolder } from "../results/folder.ts";
 const FATAL = ["OUTPUT_EXISTS", "DISK_FULL", "WRITE_FAILED", "TIMED_OUT"];
 
 /**
- * Does what `job get` would do for the jobs of some entries, unless the chain has accepted their results as they are. It does
- * not wait for a job whose tasks still run.
+ * Does what `job get` would do for the jobs of some entries, unless the chain has accepted their results as they are and none
+ * of their workers is suspect. It does not wait for a job whose tasks still run.
  */
 export async function refreshEarlier(
   context: Context,
@@ -35,15 +35,29 @@ export async function refreshEarlier(
   const folder = new ResultsFolder(out);
   const state = await folder.read(signal);
   const runs = new Set<number>();
+  const doubted = new Set<number>();
   let windowEnd: number | undefined;
-  if (state === undefined) return { runs, windowEnd };
-  const open = allEntries(state).filter((entry) => entry.result?.status !== "final" && isNeeded(entry, state));
+  if (state === undefined) return { runs, doubted, windowEnd };
+  const needed = allEntries(state).filter((entry) => isNeeded(entry, state));
+  const jobs = new Map<string, Promise<Job>>();
+  const jobOf = (id: string): Promise<Job> => {
+    const job = jobs.get(id) ?? conun.attach(id as JobId, { signal });
+    jobs.set(id, job);
+    return job;
+  };
 
-  const refresh = async (run: number, { id, roots }: Run, isChecked: boolean): Promise<void> => {
-    if (isChecked && roots !== undefined && (await areAccepted(conun, roots, signal)))
-      return folder.accept(id, run, signal);
+  const refresh = async (run: number, { id, roots, fleetJobs = [] }: Run, open: readonly Entry[]): Promise<void> => {
+    const isChecked = open.every(({ result }) => result?.status === "checked");
+    for (const jobId of new Set([...fleetJobs, ...(roots ?? []).map(([one]) => one)])) {
+      if (await (await jobOf(jobId)).hasSuspects({ signal })) doubted.add(run);
+    }
+    if (!doubted.has(run)) {
+      if (open.length === 0) return;
+      if (isChecked && roots !== undefined && (await areAccepted(jobOf, roots, signal)))
+        return folder.accept(id, run, signal);
+    }
     if (!state.entries.some((entry) => entry.run === run)) return;
-    const job = await conun.attach(id as JobId, { signal });
+    const job = await jobOf(id);
     const { waiting, claimed, committed, closed, done } = progressOf(await job.state({ signal }), Date.now() / 1000);
     const isRunning = !done && claimed + committed + (closed ? 0 : waiting) > 0;
     if (isRunning && !isChecked) {
@@ -53,26 +67,29 @@ export async function refreshEarlier(
       );
     }
     if (!dryRun) {
-      context.out.note(`first checking the results of job ${shortId(id)}, which were not final`, "status");
+      const why = doubted.has(run) ? "because one of its workers was wrong elsewhere" : "which were not final";
+      context.out.note(`first checking the results of job ${shortId(id)}, ${why}`, "status");
       const settings = { ...options, repost: { repost: false }, isEarlier: true, keepsEdits: true };
       const ended = await writeResults(context, conun, job, out, settings);
       windowEnd = Math.max(windowEnd ?? 0, ended.windowEnd ?? 0) || undefined;
+      if (ended.unchecked > 0 && doubted.has(run)) return;
     }
+    doubted.delete(run);
     runs.add(run);
   };
 
   for (const [index, run] of state.runs.entries()) {
-    const entries = open.filter((entry) => entry.run === index);
+    const entries = needed.filter((entry) => entry.run === index);
     if (entries.length === 0) continue;
-    const isChecked = entries.every(({ result }) => result?.status === "checked");
-    await refresh(index, run, isChecked).catch((error: unknown) => {
+    const open = entries.filter(({ result }) => result?.status !== "final");
+    await refresh(index, run, open).catch((error: unknown) => {
       const { code, message } = describeError(error);
       if (signal.aborted || FATAL.includes(code)) throw error;
-      if (entries.some(({ result }) => result !== undefined))
+      if (doubted.has(index) || open.some(({ result }) => result !== undefined))
         context.out.note(`warning: the results of job ${shortId(run.id)} cannot be confirmed: ${message}`);
     });
   }
-  return { runs, windowEnd };
+  return { runs, doubted, windowEnd };
 }
 
 /** As {@link refreshEarlier}, for the results that a job shares its folder with. */
@@ -85,13 +102,13 @@ export function refreshReused(
 ): Promise<Refreshed> {
   return refreshEarlier(context, conun, out, options, ({ run, result }, state) => {
     const own = runIndex(state, jobId);
-    return own >= 0 && run !== own && result?.status === "checked" && options.revealed !== true;
+    return own >= 0 && run !== own && result?.status !== undefined && options.revealed !== true;
   });
 }
 
-async function areAccepted(conun: Conun, roots: Roots, signal: AbortSignal): Promise<boolean> {
+async function areAccepted(jobOf: (id: string) => Promise<Job>, roots: Roots, signal: AbortSignal): Promise<boolean> {
   for (const [jobId, own] of Map.groupBy(roots, ([id]) => id)) {
-    const { batches } = await (await conun.attach(jobId as JobId, { signal })).state({ signal });
+    const { batches } = await (await jobOf(jobId)).state({ signal });
     for (const [, number, root] of own) {
       const batch = batches.get(BigInt(number));
       if (batch?.status !== "settled" || batch.resultRoot !== root) return false;

@@ -21,7 +21,7 @@ export function digestOf(value: unknown, bytes: Uint8Array = new Uint8Array(0)):
 
 /** Limits and prices do not count, but threads and GPUs do. So does the kind of verification, because a result must have the guarantee that is asked for. */
 export function programIdentity({ id, name, bytes, traits }: LoadedProgram, options: JobOptions): string {
-  const { resolver = "proofs", replicas = 1, confidence } = estimateOptions(options);
+  const { resolver = "proofs", replicas = resolver === "votes" ? 2 : 1, confidence } = estimateOptions(options);
   const guarantee = [options.private === true, resolver, replicas, ...(confidence === undefined ? [] : [confidence])];
   if (traits.isDeterministic) return digestOf([guarantee, id, name]);
   const { platform, config, layers, command, environment } = decodeContainerProgram(bytes);

@@ -5,7 +5,7 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import type { ContainerOptions } from "../containers/options.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
-import { estimateOptions, type JobOptions } from "../options.ts";
+import { checkedBy, estimateOptions, type JobOptions } from "../options.ts";
 import { agreeOnBudget, type Known } from "../plan/budget.ts";
 import { showPreparing } from "../plan/preparing.ts";
 import { warnOnce } from "../plan/warnings.ts";
@@ -93,6 +93,7 @@ export async function postJob(
     // Not among the options by which an interrupted command is found, because released commands had no default.
     name: options.name ?? order.name ?? defaultJobName(program, chosen, options.command),
     retryOf: order.retryOf,
+    checkedBy: checkedBy(options),
     checkpoint: await openCheckpoint(inputs, program.name, options.seed),
     onStored: (progress) => bar.storing(progress, inputs.count),
     onMeasured: (measured) => {

@@ -1,9 +1,8 @@
-/** What a waiting command says and asks about fraud and trouble. */
+/** What a waiting command says about fraud and trouble. */
 
-import { coinName, confirm, hasTerminal, roughAmount } from "@conun/cli-kit";
+import { coinName, roughAmount } from "@conun/cli-kit";
 import {
   type ChallengeCost,
-  type ChallengePolicy,
   type Client,
   describeError,
   formatCon,
@@ -11,7 +10,6 @@ import {
   type RunEvent,
   type WrongResult,
 } from "@conun/sdk";
-import { feeCap } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { isAsTrusted } from "../../../lab/summary.ts";
 import { type Words, wordsFor } from "../../../lab/words.ts";
@@ -35,22 +33,6 @@ const ownersOf = (results: readonly WrongResult[]): string[] => [...new Set(resu
 function costText(lead: string, { deployment }: Client, { bonds, gas }: ChallengeCost, words: Words): string {
   if (words.isLab) return "";
   return `${lead}each challenge needs a refundable bond of ${formatCon(bonds)} ${coinName(deployment)} and at most ${roughAmount(gas, "up")} for gas`;
-}
-
-/** Challenges within `--max-coins`; without it, a terminal is asked. @param alone Clears the screen for the question. */
-export function challengePolicy(
-  context: Context,
-  client: Client,
-  maxCoins: bigint | undefined,
-  alone: (ask: () => Promise<boolean>) => Promise<boolean> = (ask) => ask(),
-): ChallengePolicy {
-  const approve: ChallengePolicy["approve"] = ({ cost, signal }) => {
-    const words = wordsFor(context);
-    const question = `Challenge this job's wrong results so that they are not ${words.paid}? There is one challenge per batch${costText(", and ", client, cost, words)}.`;
-    return alone(() => confirm(question, true, { signal }));
-  };
-  const asks = maxCoins === undefined && !context.yes && hasTerminal();
-  return { maxCoins, approve: asks ? approve : undefined, play: feeCap(context) };
 }
 
 /** Prints a run's warnings. A dishonest worker can have hundreds of batches, so only `--verbose` repeats them per batch. */
@@ -131,12 +113,11 @@ function fraudText(
   }
   if (event.type === "unchallenged") {
     const { reason, cost, error } = event;
-    const limit = cost && `--max-coins does not allow it${costText(": ", client, cost, words)}.`;
+    const limit =
+      cost &&
+      `The limit for challenges does not allow it, and --max-coins sets that limit${costText("; ", client, cost, words)}.`;
     const why = reason === "unsigned" ? "This command signs nothing." : (limit ?? describeError(error).message);
-    const audit = `${COMMAND} audit-job ${jobId} ${ownersOf(results)
-      .map((owner) => `--worker ${owner}`)
-      .join(" ")} --challenge`;
-    return `warning: wrong batches of ${who} will be ${words.paid} unless challenged. ${why} To challenge before the challenge window ends: ${audit}`;
+    return `warning: wrong batches of ${who} will be ${words.paid} unless challenged. ${why}`;
   }
   const tasks = [...new Set(results.flatMap((one) => one.tasks))].sort((a, b) => a - b);
   const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;

@@ -13,6 +13,7 @@ import {
   type TaskResult,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { feeCap } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { labLeavingText } from "../../../lab/summary.ts";
 import { wordsFor } from "../../../lab/words.ts";
@@ -24,19 +25,16 @@ import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
 import { withInputsNamed } from "../record/task-numbers.ts";
 import { describeRepost } from "../reposts.ts";
-import { exclusionWarnings, renumbered } from "../results/exclusions.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
 import { topUpStarter } from "../submit/top-up.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import type { JobScreen } from "./follow.ts";
-import { challengePolicy, runNotes } from "./run-notes.ts";
+import { runNotes } from "./run-notes.ts";
 
 /** Where the results go. */
 export interface ResultSink extends Pick<CheckOptions, "earlierRoot"> {
   /** Called again for a task whose result has changed. @param source The job or retry that it comes from. */
   write(result: TaskResult, source: Job): Promise<void>;
-  /** The folder that takes the results. */
-  readonly out?: string;
   /** The number by which the user knows a task, if it is another. */
   indexOf?(task: number): number | undefined;
   /** Every task has a checked result; challenge windows may still run. */
@@ -81,7 +79,7 @@ export async function showRun(
     until: revealed ? "revealed" : stays ? "final" : "checked",
     settle,
     check: { share: settings.check, confidence, wait: sink.waits, earlierRoot: sink.earlierRoot, ...comparison },
-    challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
+    challenge: settle && { maxCoins, play: feeCap(context) },
     stream: sink.streams,
     repost,
     retry: sink.retry,
@@ -176,10 +174,7 @@ export async function showRun(
     if (sink.showsLogged !== true) {
       for (const { message } of await loggedIn(job.id, summary)) screen.note(`warning: ${message}`);
     }
-    if (summary.exclusions === undefined) return summary;
-    const exclusions = sink.indexOf ? renumbered(summary.exclusions, sink.indexOf) : summary.exclusions;
-    for (const warning of exclusionWarnings(job.id, exclusions, sink.out)) screen.note(`warning: ${warning}`);
-    return { ...summary, exclusions };
+    return summary;
   } catch (error) {
     for (const game of games.values()) screen.note(leftAlone(game));
     throw error;

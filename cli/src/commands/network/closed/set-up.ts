@@ -1,5 +1,5 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
-import { awaitsAdmission, directoriesFor, usualTerms } from "@conun/network-node/internal";
+import { awaitsAdmission, directoriesFor, isSoleValidator, usualTerms } from "@conun/network-node/internal";
 import { pinOf } from "@conun/sdk/internal";
 import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
 import { secretFor } from "@conun/sdk/members";
@@ -66,12 +66,38 @@ export async function setUpClosed(context: Context, folder: MemberFolder, option
     context.out.note(`warning: --trusted does not change an existing lab. To switch it: ${COMMAND} network trust`);
   }
   const administrator = known?.name ?? freeName(users);
-  const newLink = `${COMMAND} network invite ${administrator} --replace`;
   const invitation = isNew ? await createAdministrator(context, folder, administrator) : undefined;
   if (!awaitsAdmission(folder)) await followAddress(context, folder);
+  return summarize(folder, administrator, { pool, trusted, invitation });
+}
+
+/** The summary of a lab that starts without --closed, as after a restore; undefined for another kind of network. */
+export async function describeLab({ signal }: Context, folder: MemberFolder): Promise<ClosedSetup | undefined> {
+  // The start of one among several validators must not wait for the others' answers.
+  if (folder.genesis.closed !== true || !isSoleValidator(folder)) return undefined;
+  // A server that cannot answer yet must keep running.
+  const answers = await Promise.all([reportFor(folder, { signal }), directoriesFor(folder, signal)]).catch(() =>
+    signal.throwIfAborted(),
+  );
+  if (!answers) return undefined;
+  const [{ users }, { directory }] = answers;
+  const administrator = users.find((user) => user.isAdministrator);
+  if (!directory?.closed || directory.pool === undefined || administrator === undefined) return undefined;
+  const value = { pool: directory.pool.name, trusted: directory.trusted === true, invitation: undefined };
+  return summarize(folder, administrator.name, value);
+}
+
+async function summarize(
+  folder: MemberFolder,
+  administrator: string,
+  value: ClosedSetup["value"],
+): Promise<ClosedSetup> {
+  const { trusted, invitation } = value;
+  const { name } = folder.genesis;
   const { host, port } = folder.settings;
+  const newLink = `${COMMAND} network invite ${administrator} --replace`;
   const isLoggedIn = readLogin()?.network === urlOf(folder.settings);
-  const forBrowsers = isNew ? await browserNote(folder) : undefined;
+  const forBrowsers = invitation === undefined ? undefined : await browserNote(folder);
   const lines = [
     pairs([
       ["network", `${name}, closed; other machines need TCP port ${port} of ${host}`],
@@ -84,9 +110,10 @@ export async function setUpClosed(context: Context, folder: MemberFolder, option
     ...(forBrowsers === undefined ? [] : [forBrowsers]),
     "",
     "Next:",
+    ...(awaitsAdmission(folder) ? [`  ${COMMAND} network admit`] : []),
     `  ${COMMAND} network invite desktops --worker --machines 10`,
     `  ${COMMAND} network invite NAME      # for each user`,
     `  ${COMMAND} status`,
   ];
-  return { value: { pool, trusted, invitation }, lines };
+  return { value, lines };
 }

@@ -7,9 +7,12 @@ import { UNIT } from "../../protocol/amounts.ts";
 import type { ContractEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type AllotmentId, sameAddress } from "../../protocol/primitives.ts";
-import type { Owner } from "./tally.ts";
 
 type RegistryEvent = ContractEvent<"registry">;
+/** An owner's address in lower case. */
+export type Owner = string;
+/** What a stake must cover: its resolver, or the market itself for votes. */
+type Terms = Pick<JobSpec, "resolver" | "bond">;
 
 /** Stake of one operator that covers a job's bond. */
 export interface Allocation {
@@ -27,7 +30,7 @@ export interface Stakes {
 
 const EVENTS = ["OperatorAuthorised", "AllotmentChanged", "OperatorRevoked", "Penalised", "Slashed"] as const;
 
-function allocationsOf(events: readonly RegistryEvent[], { resolver, bond }: JobSpec): Allocation[] {
+function allocationsOf(events: readonly RegistryEvent[], { resolver, bond }: Terms): Allocation[] {
   const allocations = new Map<AllotmentId, Omit<Allocation, "units"> & { units: bigint }>();
   for (const event of events) {
     if (event.name === "OperatorAuthorised" && sameAddress(event.market, resolver)) {
@@ -55,10 +58,10 @@ function byOwner(allocations: readonly Allocation[]): Map<Owner, bigint> {
 /** Follows who can take a job. It reads events rather than state, so that a later reader finds the same for a past block. */
 export class StakeReader {
   readonly #reader: EventReader<RegistryEvent>;
-  readonly #spec: JobSpec;
+  readonly #spec: Terms;
   #events: readonly RegistryEvent[] = [];
 
-  constructor(client: Client, spec: JobSpec) {
+  constructor(client: Client, spec: Terms) {
     this.#reader = new EventReader(client, contractEvents(client, "registry", [topicsOf("registry", EVENTS)]));
     this.#spec = spec;
   }
