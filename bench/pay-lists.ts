@@ -16,8 +16,9 @@ export const run: Bench = async ({ args, signal, log }) => {
   try {
     const { client } = await stage.account({ con: 1000n * CON, coins: 10n * CON });
     const [lists, token] = [stage.listsOf(client), await getPayToken(client)];
+    let sent = 0;
     const pay = async (payments: readonly ListPayment[]) =>
-      lists.send(await lists.plan({ token, payments }), { signal });
+      lists.send(await lists.plan({ token, payments, key: `list ${sent++}` }), { signal });
     const gas = (name: string, value: bigint | undefined, note: string): Row => ({
       name,
       value: Number(value),

@@ -78,28 +78,30 @@ describe("conun pay list", function () {
     match((await run("reclaim", file, "--yes")).stderr, /LIST_NOT_OVER/);
 
     equal((await json(...send, "--yes")).sent, false);
-    match(
-      (await run(...send, "--yes", "--key", "February")).stderr,
-      /a table of this name was paid on .*: 3\.5 CON to 2 rows/,
-    );
+    equal((await json(...send, "--yes", "--key", "February")).sent, true);
     equal((await json("show")).lists.length, 2);
     equal((await json("claim", file, "--all", "--yes")).rows, 1);
     deepEqual([await held(kim), await held(lee)], [(3n * CON) / 2n, 2n * CON]);
     ok((await json("keep", file)).keptUntil >= Date.now() / 1000 + WEEK - 600);
   });
 
-  it("refuses a corrected table that was paid, until a key calls it a new payment", async () => {
-    const wages = (amount: number) => table(`address,amount\n${somebody("same")},1\n${somebody("more")},${amount}\n`);
-    await json("send", await wages(2), "--yes");
-    const [path, before] = [await wages(3), await held(me)];
+  it("refuses a corrected table under any name, until a key calls it a new payment", async () => {
+    const [kim, lee] = [somebody("same"), somebody("more")];
+    await json("send", await table(`name,address,amount\nKim,${kim},12.5\nLee,${lee},20\n`), "--yes");
+    const [path, before] = [folder.path("wages-corrected.csv"), await held(me)];
+    await rm(folder.path((await written()).find((name) => name.endsWith(".list")) ?? ""));
+    await writeFile(path, `name,address,amount\nKim,${kim},13\nLee,${lee},21\n`);
+    match((await run("send", path, "--yes")).stderr, /already paid other amounts to recipients/);
+    await writeFile(path, `name,address,amount\nKim,${kim},12.5\nLee,${lee},21\n`);
     for (const flag of ["--yes", "--dry-run"]) {
       const { code, stderr } = await run("send", path, flag);
       equal(code, 2);
-      match(stderr, /was paid on .*: 3 CON to 2 rows.*every row in full.*new payment.*--key/s);
+      match(stderr, /already paid 1 of this table's rows, such as 12\.5 to 0x.*new payment.*--key/s);
     }
     equal(await held(me), before);
     await json("send", path, "--yes", "--key", "March");
-    equal(before - (await held(me)), 4n * CON);
+    equal(before - (await held(me)), (67n * CON) / 2n);
+    equal((await json("send", await table(`address,amount\n${lee},1\n`), "--yes")).sent, true);
   });
 
   it("names wrong rows, and pays none", async () => {

@@ -155,6 +155,9 @@ describe("conun pay", function () {
     const before = await chain.balance();
     expect(await json("till", "refund", "5", "--amount", "1")).to.include({ repeated: false });
     expect(await json("till", "refund", "5", "--amount", "1")).to.include({ repeated: true });
+    expect(await refusal("till", "refund", "5", "--amount", "0,500")).to.match(
+      /"0,500" is not an amount.*without commas/s,
+    );
     expect(await refusal("till", "refund", "6")).to.contain("no such sale");
     expect((await chain.balance()) - before).to.equal(con("1"));
     const { stdout } = await pay("till", "day", "--time-zone", noonZone());

@@ -60,7 +60,8 @@ export async function openPayHub(options: Partial<HubOptions> = {}, given?: PayC
   const owner = await chain.account({ con: 1_000_000n * CON, dollars: 1_000_000n * DOLLAR, coins: 100n * CON });
   const events: HubEvent[] = [];
   const tokens = [{ address: chain.deployment.token }, { address: chain.dollar }];
-  const usual = { client: owner.client, folder, tokens, onEvent: (event: HubEvent) => void events.push(event) };
+  const onEvent = (event: HubEvent) => void events.push(event);
+  const usual = { client: owner.client, folder, tokens, open: true, onEvent };
   let hub = await startHub({ ...usual, ...options });
   all.defer(() => hub.stop());
 

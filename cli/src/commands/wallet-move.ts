@@ -1,4 +1,5 @@
-import { type Address, address, failure, toCoins, toCon, transfer } from "@conun/sdk";
+import { withHint } from "@conun/cli-kit";
+import { type Address, address, ConunError, failure, toCoins, toCon, transfer } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../connect.ts";
 import { cliError } from "../errors.ts";
@@ -8,6 +9,8 @@ import { conText } from "../output/output.ts";
 import { confirmSpending } from "./job/plan/confirm.ts";
 import { requireReceiver } from "./receiver.ts";
 import { balancesOf, ownAddress } from "./wallet.ts";
+
+const STILL_PENDING = "The transfer is signed and may still arrive. Repeating this command would send a second one.";
 
 /** `conun wallet send ADDRESS CON`. */
 export async function walletSend(context: Context, named: string, amount: bigint): Promise<void> {
@@ -20,7 +23,10 @@ export async function walletSend(context: Context, named: string, amount: bigint
   await requireHeld(conun, from, amount);
   if (dryRun) return out.result({ ok: true, dryRun, from, to, amount }, `${to} would get ${conText(amount)}`);
   await confirmSpending(context, `Send ${conText(amount)} to ${to}? This cannot be undone.`);
-  const { receipt } = await transfer(conun.client, { to, amount, signal });
+  const { receipt } = await transfer(conun.client, { to, amount, signal }).catch((error: unknown) => {
+    const isPending = error instanceof ConunError && conun.client.tx?.pending().length;
+    throw isPending ? withHint(error, STILL_PENDING) : error;
+  });
   out.result({ ok: true, from, to, amount, transaction: receipt.hash }, `${to} got ${conText(amount)}`);
 }
 

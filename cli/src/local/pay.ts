@@ -77,7 +77,7 @@ async function start(
   const client = parts.adopt(await clientOf(market, keys.hub, signal), (one) => one.close());
   const hubAt = (port: number) =>
     startHub({
-      ...{ client, port, folder: join(folder.path, "hub"), tillsPerDay: 1000 },
+      ...{ client, port, folder: join(folder.path, "hub"), open: true, tillsPerDay: 1000 },
       tokens: [{ address: deployment.token }, { address: dollar }],
       onEvent: (event) => event.type === "problem" && onError(event.error),
     });

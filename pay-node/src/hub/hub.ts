@@ -49,7 +49,7 @@ const PRUNE_MS = DAY_MS;
  * `HUB_JOURNAL_UNUSABLE`, `PAY_PORT_UNUSABLE`.
  *
  * @example
- * await using hub = await startHub({ client, folder: "hub", port: 4020, tokens: [{ address: usdc, cover: 50_000_000n }] });
+ * await using hub = await startHub({ client, folder: "hub", port: 4020, merchants: [merchant] });
  */
 export async function startHub(options: HubOptions): Promise<Hub> {
   const { client, onEvent = () => {} } = options;

@@ -40,8 +40,10 @@ export interface HubOptions extends ListenOptions {
   readonly tokens?: readonly HubToken[] | undefined;
   /** For tills that open from now on, in hundredths of a percent; 50. */
   readonly feeBps?: number | undefined;
-  /** Only these may open tills, and they get up to `mostCover` for the asking. Anybody if left out. */
+  /** These may open tills, and they get up to `mostCover` for the asking. Tills that are already open go on. */
   readonly merchants?: readonly Address[] | undefined;
+  /** Lets anybody open tills, and so lock the hub's funds up to `totalCover`. */
+  readonly open?: boolean | undefined;
   /** New ones; 20. */
   readonly tillsPerDay?: number | undefined;
   /** Deposits that it sends in a day, and as many for tills (refunds, cover on demand); a fifth for one account. 2,000. */
@@ -67,7 +69,8 @@ export type TokenLimits = { readonly [K in keyof HubToken]-?: NonNullable<HubTok
 
 export interface Settings {
   readonly tokens: ReadonlyMap<Address, TokenLimits>;
-  readonly merchants: ReadonlySet<Address> | undefined;
+  readonly merchants: ReadonlySet<Address>;
+  readonly open: boolean;
   readonly feeBps: number;
   readonly tillsPerDay: number;
   readonly sendsPerDay: number;
@@ -104,10 +107,11 @@ async function limitsOf(client: Client, given: HubToken): Promise<TokenLimits> {
 
 /** @throws ConunError `ARGUMENT_INVALID`. */
 export async function settingsOf(options: HubOptions): Promise<Settings> {
-  const { client, tokens = [{ address: client.deployment.token }], merchants, confirmations } = options;
+  const { client, tokens = [{ address: client.deployment.token }], merchants = [], confirmations } = options;
   checkConfirmations(confirmations);
   return {
-    merchants: merchants && new Set(merchants.map((one) => address(one, "merchants"))),
+    merchants: new Set(merchants.map((one) => address(one, "merchants"))),
+    open: options.open ?? false,
     feeBps: within("feeBps", options.feeBps ?? 50, 0, 9_999),
     tillsPerDay: within("tillsPerDay", options.tillsPerDay ?? 20, 0, 1_000_000),
     sendsPerDay: within("sendsPerDay", options.sendsPerDay ?? 2_000, 0, 1_000_000_000),

@@ -57,7 +57,7 @@ function admit(hub: HubParts, line: Line, free: bigint): void {
 /** The largest sale that a terminal can get collateral for, within the operator's limits for one and for all. */
 function saleLimit(hub: HubParts, till: TillRow): bigint {
   const limits = limitsOf(hub, till.line.token);
-  const own = hub.settings.merchants?.has(till.line.merchant) ? limits.mostCover : limits.cover;
+  const own = hub.settings.merchants.has(till.line.merchant) ? limits.mostCover : limits.cover;
   const others = [...hub.journal.tills.values()].filter(
     ({ id, line }) => id !== till.id && line.token === till.line.token,
   );
@@ -89,8 +89,9 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
           `A line must name this hub, its fee of ${settings.feeBps}, and the POS terminal's key.`,
         );
       }
-      if (settings.merchants?.has(line.merchant) === false) {
-        throw payError("PAY_HUB_REFUSED", "This merchant is not on its owner's list.");
+      if (!settings.open && !settings.merchants.has(line.merchant)) {
+        const message = `This merchant is not on its owner's list. The owner adds it with --merchant ${line.merchant}.`;
+        throw payError("PAY_HUB_REFUSED", message);
       }
       limitsOf(hub, line.token);
       if (!(await hasSigned(hub, line.merchant, message, approval))) {

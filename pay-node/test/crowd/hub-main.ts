@@ -22,6 +22,7 @@ export interface HubSettings extends HubTerms {
 const { rpc, deployment, privateKey, cover, ...terms } = (await json(process.stdin)) as HubSettings;
 const hub = await startHub({
   ...terms,
+  open: true,
   client: await createClient({ rpc, deployment, signer: new Wallet(privateKey), pollingMs: 100 }),
   tokens: [{ address: deployment.token, cover: BigInt(cover) }],
   onEvent: (event) => {

@@ -86,6 +86,30 @@ describe("what a till has called paid arrives, whatever its hub does", function 
     equal(await scene.balanceOf(shop.merchant), net("15") - con("5"));
   });
 
+  it("the hub is away when a refund is asked for, or goes away once it is signed", async () => {
+    const [{ purse, address }, shop] = await Promise.all([scene.customer("30"), scene.shop()]);
+    const { id } = await scene.buy(purse, shop.till, "30");
+    let lost: string | undefined = "";
+    const till = await shop.through(async (url, request) => {
+      if (lost !== undefined && String(url).endsWith(lost)) throw new TypeError("The request is lost.");
+      return fetch(url, request);
+    });
+    const refund = (amount: string, ref: string) => till.refund(id, { amount: con(amount), ref });
+    await rejects(refund("5", "abandoned"), { code: "PAY_HUB_UNREACHABLE" });
+    lost = undefined;
+    await till.sync();
+    equal(await scene.balanceOf(address), 0n);
+
+    lost = "/till/refund";
+    await rejects(refund("5", "signed"), { code: "PAY_HUB_UNREACHABLE" });
+    lost = undefined;
+    await rejects(refund("5", "a new name"), { code: "PAY_PENDING" });
+    await rejects(refund("4", "signed"), { code: "PAY_PENDING", message: /refund of 5 .* will be paid/ });
+    await till.sync();
+    equal(await scene.balanceOf(address), con("5"));
+    equal(await till.net(), net("30") - con("5"));
+  });
+
   it("the hub signs totals that do not rise, or by too little", async () => {
     const shop = await scene.shop();
     await scene.hub.stop();

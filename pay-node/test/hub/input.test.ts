@@ -63,13 +63,17 @@ describe("a hub's input and limits", function () {
     const { purse, client, store } = await shop.customer({ deposit: 0n });
     const listed = await shop.chain.account();
     const tokens = [{ address: shop.chain.deployment.token }];
-    const { url: hub } = await shop.restart({ tokens, merchants: [listed.address], tillsPerDay: 1, sendsPerDay: 5 });
+    await shop.restart({ open: undefined });
+    await rejects(shop.merchant(), { code: "PAY_HUB_REFUSED", message: /not on its owner's list.*--merchant 0x/ });
+    const limits = { open: undefined, merchants: [listed.address], tillsPerDay: 1, sendsPerDay: 5 };
+    const { url: hub } = await shop.restart({ tokens, ...limits });
     await rejects(Purse.open({ store, client, hub, token: shop.chain.dollar }), { code: "PAY_HUB_REFUSED" });
     await rejects(Purse.open({ store, client: listed.client, hub }), { code: "PAY_STORE_UNUSABLE" });
     await rejects(purse.deposit(client, con("0.5")), { code: "PAY_HUB_REFUSED" });
     await rejects(purse.deposit(client, con("101")), { code: "BALANCE_TOO_LOW" });
     await purse.deposit(client, con("2"));
     await rejects(purse.deposit(client, con("3")), { code: "PAY_HUB_BUSY" });
+    await rejects(purse.deposit(client, con("4")), { code: "PAY_PENDING", message: /deposit of 3 is already signed/ });
 
     const terms = { store: new MemoryPayStore(), client, hub, fetch: shop.wire().fetch };
     await rejects(Till.open({ ...terms, merchant: client }), { code: "PAY_HUB_REFUSED", message: /list/ });

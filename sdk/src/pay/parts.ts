@@ -21,7 +21,9 @@ export {
   encodePayment,
   encodeTakings,
   type Guarantee,
+  NAME_BYTES,
   type SignedPayment,
+  TEXT_BYTES,
 } from "./codes/codes.ts";
 export { isKeyOf } from "./hub/client.ts";
 export { type AnswerOf, PAGE, type Path, type RequestOf, ROUTES, toWire, WAIT_SECONDS } from "./hub/routes.ts";
@@ -46,4 +48,5 @@ export {
   voucherMessage,
   WITHDRAW_DELAY,
 } from "./messages.ts";
+export { conInChannel } from "./purse/holding.ts";
 export { hubRefusals } from "./shop-errors.ts";

@@ -58,6 +58,10 @@ export const shopErrors = {
     PAY_TOO_MANY_OPEN: ["A channel has 100 payments with an unknown outcome.", "Connect, and sync it."],
   }),
   ...errorTable(exitCode.budget, {
+    PAY_PENDING: [
+      "An earlier refund of the sale, or deposit to the channel, is signed and can still go through.",
+      "Finish that one first: repeat it with the same amount.",
+    ],
     PAY_REFUND_EXCEEDS: [
       "Refunds would be more than was paid, or more than 20 for a sale.",
       "Look at the sale's refunds.",

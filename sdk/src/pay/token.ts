@@ -107,7 +107,7 @@ export async function signTokenPermit(
 export function parseAmount(text: string, { symbol, decimals }: Pick<PayToken, "symbol" | "decimals">): bigint {
   const [number, fraction = ""] = /^\d{1,20}(?:\.(\d+))?$/.exec(text.trim()) ?? [];
   if (number === undefined || fraction.length > decimals) {
-    const hint = `Write it like "1.5", with ${decimals} decimals at most.`;
+    const hint = `Write it like "1.5", without commas, and with ${decimals} decimals at most.`;
     throw failure("AMOUNT_INVALID", `${JSON.stringify(text.slice(0, 40))} is not an amount of ${symbol}.`, { hint });
   }
   return parseUnits(number, decimals);

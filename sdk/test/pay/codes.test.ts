@@ -21,7 +21,7 @@ const text = (most: number) => fc.string({ unit: fc.constantFrom(...'a ="é차\u
 const line = { hub: account, merchant: account, till: account, token: account, feeBps: fc.nat(9_999) };
 const terms = fc.record({
   ...{ ...line, chainId: fc.maxSafeNat(), amount, expires: fc.nat(), standing: fc.boolean() },
-  ...{ nonce: hex(8), name: text(48), text: text(120) },
+  ...{ nonce: hex(8), name: text(48), text: text(240) },
 });
 
 const SECRET: Hex = `0x${"07".repeat(32)}`;
@@ -86,7 +86,7 @@ describe("codes of payments", () => {
   });
 
   it("refuse what a screen would obey, other versions and kinds, and signatures that contracts refuse", () => {
-    for (const wrong of ["two\nlines", "\u001b[2J", "\u202Egnp", "\uD800", "x".repeat(121)]) {
+    for (const wrong of ["two\nlines", "\u001b[2J", "\u202Egnp", "\uD800", "x".repeat(241)]) {
       throws(() => makeOrder({ ...TEA, text: wrong }, SECRET), { ...INVALID, message: /its text/ });
     }
     const order = makeOrder(TEA, SECRET);

@@ -41,7 +41,7 @@ export async function recordPayments(release: Release, folder: string, out: stri
   await transfer(owner, { to: customer.address as Address, amount: con("100") });
 
   const live = join(folder, "payments");
-  const { url: hub } = all.use(await startHub({ client: owner, folder: join(live, "hub"), feeBps: 100 }));
+  const { url: hub } = all.use(await startHub({ client: owner, folder: join(live, "hub"), feeBps: 100, open: true }));
   const tillStore = all.use(await openPayStore(join(live, "till.sqlite")));
   const purseStore = all.use(await openPayStore(join(live, "purse.sqlite")));
   const till = await Till.open({ store: tillStore, client: merchant, merchant, hub, name: "Café" });

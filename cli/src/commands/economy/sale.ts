@@ -142,7 +142,8 @@ function assetNamed({ assets }: Sale, name: string): Asset {
   throw cliError("USAGE", `The sale does not accept "${name}".`, { hint: `It accepts ${known}.` });
 }
 
-function amountOf(text: string, { symbol, decimals }: Asset): bigint {
+/** An amount of an asset above zero, as it was typed. */
+export function amountOf(text: string, { symbol, decimals }: Asset): bigint {
   try {
     const amount = parseUnits(text, decimals);
     if (amount > 0n) return amount;
@@ -150,7 +151,7 @@ function amountOf(text: string, { symbol, decimals }: Asset): bigint {
     // said below
   }
   throw cliError("USAGE", `"${text}" is not an amount of ${symbol}, which has ${decimals} decimals.`, {
-    hint: 'Write it like "1.5".',
+    hint: 'Write it like "1.5", without commas.',
   });
 }
 

@@ -11,13 +11,13 @@ import {
   getPayments,
   makePayment,
 } from "@conun/sdk/economy";
-import { parseUnits } from "ethers";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import { readNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { table, timeText } from "../../output/output.ts";
 import { act, amountText, lineOf } from "./act.ts";
+import { amountOf } from "./sale.ts";
 
 /** `conun treasury show`: what the foundation has, who may spend how much, and which payments come. */
 export async function treasuryShow(context: Context): Promise<void> {
@@ -84,7 +84,7 @@ export function treasuryAnnounce(
     const from = (await getBudgets(client, { signal })).find(({ id }) => id === BigInt(budget));
     if (from === undefined)
       throw cliError("USAGE", `There is no budget ${budget}.`, { hint: "`conun treasury show` lists them." });
-    const amount = parseUnits(text, from.asset.decimals);
+    const amount = amountOf(text, from.asset);
     const { id } = await announcePayment(client, { budget: from.id, to, amount, digest, hint, signal });
     const said = `payment ${id} is announced: anyone can execute it in a week\ndocument ${digest} (SHA-256)`;
     return { value: { id, digest }, text: said };

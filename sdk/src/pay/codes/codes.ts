@@ -53,6 +53,10 @@ export interface Guarantee {
   readonly signature: Hex;
 }
 
+/** The longest name of a shop and description of an order, in UTF-8. */
+export const NAME_BYTES = 48;
+export const TEXT_BYTES = 240;
+
 const STAMP_BYTES = 8;
 const amount = whole(1n, MOST_AMOUNT);
 
@@ -70,8 +74,8 @@ const TERMS: Layout<OrderTerms> = {
   expires: count(2 ** 40 - 1),
   standing: flag,
   nonce: bytes(8),
-  name: line(48),
-  text: line(120),
+  name: line(NAME_BYTES),
+  text: line(TEXT_BYTES),
 };
 const ORDER: Layout<OrderTerms & { stamp: Hex }> = { ...TERMS, stamp: bytes(STAMP_BYTES) };
 const PAYMENT: Layout<SignedPayment> = {

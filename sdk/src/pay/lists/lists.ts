@@ -11,6 +11,7 @@ import { type ListRow, PayList } from "./list.ts";
 import { quote } from "./payment.ts";
 import { type ListOptions, type ListPlan, planList } from "./plan.ts";
 import { type Reclaimed, reclaimable, reclaimList } from "./reclaim.ts";
+import { refuseRepeats } from "./repeats.ts";
 import { MAX_DAYS, type SendListOptions, type SentList, sendList } from "./send.ts";
 import { fileSource, storedSource } from "./source.ts";
 
@@ -66,9 +67,17 @@ export class PayLists {
     this.#storages = openStorages(options.storage, options.storageToken);
   }
 
-  /** Checks payments, and looks whether they were paid before. Nothing is sent. @throws ConunError `LIST_ROWS_INVALID`. */
-  plan(options: ListOptions): Promise<ListPlan> {
-    return planList(this.#client, options);
+  /**
+   * Checks payments, and looks whether they were paid before. Nothing is sent.
+   *
+   * @throws ConunError `LIST_ROWS_INVALID`, also if they have no `key` and repeat a part of a recent list of the payer.
+   */
+  async plan(options: ListOptions): Promise<ListPlan> {
+    const plan = await planList(this.#client, options);
+    if (options.key === undefined && plan.paid === undefined) {
+      await refuseRepeats(this.#client, this.#storages, plan, options.signal);
+    }
+    return plan;
   }
 
   /**

@@ -7,6 +7,7 @@ import { pollUntilFound } from "../../rpc/poll.ts";
 import { readChannel } from "../chain.ts";
 import { payError } from "../errors.ts";
 import { MOST_AMOUNT } from "../messages.ts";
+import { formatAmount } from "../token.ts";
 import { requireUsable } from "./book.ts";
 import { isDeposited, signDeposit } from "./deposit.ts";
 import { amend, headOf, hearHub, type PurseParts } from "./sync.ts";
@@ -17,9 +18,15 @@ export async function fill(purse: PurseParts, wallet: Client, amount: bigint, si
   const head = await headOf(purse);
   requireUsable(head);
   const look = () => readChannel(wallet, head.id, signal);
-  const begun = head.deposit?.amount === amount ? head.deposit : undefined;
-  const holds = begun && (begun.deadline > (await look()).time || (await isDeposited(wallet, head, begun, signal)));
-  const deposit = holds ? begun : await signDeposit(wallet, head, amount, signal);
+  const begun = head.deposit;
+  const hasArrived = begun !== undefined && (await isDeposited(wallet, head, begun, signal));
+  const canArrive = begun !== undefined && !hasArrived && begun.deadline > (await look()).time;
+  if (canArrive && begun.amount !== amount) {
+    const signed = formatAmount(begun.amount, head.token);
+    throw payError("PAY_PENDING", `A deposit of ${signed} is already signed, and can arrive for up to an hour.`);
+  }
+  const isResumed = begun?.amount === amount && (hasArrived || canArrive);
+  const deposit = isResumed ? begun : await signDeposit(wallet, head, amount, signal);
   const keep = (kept: typeof begun) => amend(purse, () => ({ deposit: kept }));
   await keep(deposit);
   const isThere = async () => (await isDeposited(wallet, head, deposit, signal)) || undefined;

@@ -155,7 +155,8 @@ export class Purse {
   /**
    * Fills it or tops it up, and waits until the hub counts that: at a safe depth of the chain. The wallet only signs.
    *
-   * @throws ConunError `BALANCE_TOO_LOW`, `PAY_HUB_REFUSED`, `PAY_HUB_BUSY`, `PAY_HUB_UNREACHABLE`, `PAY_CLOSED`.
+   * @throws ConunError `BALANCE_TOO_LOW`, `PAY_HUB_REFUSED`, `PAY_HUB_BUSY`, `PAY_HUB_UNREACHABLE`, `PAY_CLOSED`;
+   * `PAY_PENDING` while a signed deposit of another amount can still arrive.
    */
   async deposit(wallet: Client, amount: bigint, { signal }: Abortable = {}): Promise<PurseStatus> {
     await fill(this.#parts, walletOf(wallet, this.chainId, this.channel.payer), amount, signal);
@@ -218,7 +219,9 @@ export class Purse {
       const outcome = await this.cancel(payment.id, options).catch(() => payment);
       if (outcome.state === "paid") return outcome;
       const head = await headOf(this.#parts);
-      throw head.overcharged === undefined ? error : dishonest(head);
+      if (head.overcharged !== undefined) throw dishonest(head);
+      const isUsable = outcome.state === "cancelled" && head.state === "open";
+      throw isUsable && hasCode(error, "PAY_CLOSED") ? terminalClosed() : error;
     }
   }
 
@@ -307,6 +310,12 @@ export class Purse {
     return { ...stored, order: payment.order };
   }
 }
+
+const terminalClosed = (): Error =>
+  payError("PAY_CLOSED", "The shop's terminal is closed.", {
+    hint: "Nothing was charged, and your channel still works. Ask the shop for a new code or link.",
+    details: { closed: "terminal" },
+  });
 
 const isFor = (head: PurseHead, { chainId, hub, token }: Pick<Order, "chainId" | "hub" | "token">): boolean =>
   chainId === head.chainId && sameAddress(hub, head.hub.address) && sameAddress(token, head.token.address);

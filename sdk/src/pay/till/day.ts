@@ -1,9 +1,10 @@
 import { failure } from "../../errors/failure.ts";
 import { plainText } from "../../members/list.ts";
+import { sum } from "../../protocol/amounts.ts";
 import { spreadsheetText } from "../../requester/cell.ts";
 import { listed } from "../store/records.ts";
 import { formatAmount } from "../token.ts";
-import { type StoredSale, saleOf, type TillParts, timeKey } from "./book.ts";
+import { type Sale, type StoredSale, saleOf, type TillParts, timeKey } from "./book.ts";
 
 export interface DayOptions {
   /** Like "2026-12-24"; today if left out. */
@@ -27,8 +28,16 @@ function clockOf(timeZone: string | undefined): (at: number) => string {
 
 const cell = (text: string): string => `"${spreadsheetText(text).replaceAll('"', '""')}"`;
 
+interface Entry {
+  readonly sale: Sale;
+  readonly kind: string;
+  readonly at: number;
+  readonly amount: bigint;
+  readonly fee: bigint;
+}
+
 /** A day's sales, and its refunds that are paid, by their times. */
-export async function dayCsv({ store, first: { token }, now }: TillParts, options: DayOptions): Promise<string> {
+async function entriesOf({ store, now }: TillParts, options: DayOptions): Promise<Entry[]> {
   const clock = clockOf(options.timeZone);
   const { day = clock(now()).slice(0, 10) } = options;
   const midnight = Date.parse(`${day}T00:00:00Z`);
@@ -45,13 +54,23 @@ export async function dayCsv({ store, first: { token }, now }: TillParts, option
       .filter(({ state }) => state === "paid")
       .map(({ at, amount }) => ({ sale, kind: "refund", at, amount: -amount, fee: 0n })),
   ]);
-  const rows = entries
+  return entries
     .filter(({ at }) => clock(at).startsWith(day))
-    .sort((a, b) => a.at - b.at || a.sale.number - b.sale.number)
-    .map(({ sale: { id, order, payer }, kind, at, amount, fee }) => {
-      const amounts = [amount, fee, amount - fee].map((one) => formatAmount(one, token));
-      return [clock(at), kind, ...amounts, cell(token.symbol), cell(order.text), payer, order.id, id].join();
-    });
+    .sort((a, b) => a.at - b.at || a.sale.number - b.sale.number);
+}
+
+export async function dayNet(till: TillParts, options: DayOptions): Promise<bigint> {
+  return sum((await entriesOf(till, options)).map(({ amount, fee }) => amount - fee));
+}
+
+export async function dayCsv(till: TillParts, options: DayOptions): Promise<string> {
+  const { token } = till.first;
+  const clock = clockOf(options.timeZone);
+  const entries = await entriesOf(till, options);
+  const rows = entries.map(({ sale: { id, order, payer }, kind, at, amount, fee }) => {
+    const amounts = [amount, fee, amount - fee].map((one) => formatAmount(one, token));
+    return [clock(at), kind, ...amounts, cell(token.symbol), cell(order.text), payer, order.id, id].join();
+  });
   // The mark tells Excel that this is UTF-8.
   return `\uFEFF${[COLUMNS, ...rows].join("\r\n")}\r\n`;
 }

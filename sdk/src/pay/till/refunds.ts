@@ -10,6 +10,7 @@ import type { Abortable } from "../hub/client.ts";
 import { allow, requireTokens, signWith, walletOf } from "../hub/wallet.ts";
 import { type RefundTerms, refundMessage, typedData } from "../messages.ts";
 import { change } from "../store/records.ts";
+import { formatAmount } from "../token.ts";
 import {
   HEAD,
   headOf,
@@ -39,9 +40,14 @@ export interface RefundOptions extends Abortable {
 const MOST_REFUNDS = 20;
 
 /** The sale's refund of this id, which may be a new one. */
-function planned(sale: Sale, id: Hex, amount: bigint | undefined, at: number): Refund {
+function planned(till: TillParts, sale: Sale, id: Hex, amount: bigint | undefined, at: number): Refund {
   const known = sale.refunds.find((one) => one.id === id);
   if (known !== undefined && (amount ?? known.amount) === known.amount) return known;
+  const open = sale.refunds.find(({ state }) => state === "open");
+  if (open !== undefined) {
+    const signed = formatAmount(open.amount, till.first.token);
+    throw payError("PAY_PENDING", `A refund of ${signed} for this sale is already signed, and will be paid.`);
+  }
   if (known !== undefined) throw failure("ARGUMENT_INVALID", "ref: it names a refund of another amount.");
   if (amount !== undefined && amount <= 0n) throw failure("ARGUMENT_INVALID", `amount: ${amount} cannot be refunded.`);
   const left = sale.order.amount - sum(sale.refunds.map((one) => one.amount));
@@ -113,13 +119,16 @@ export async function refundSale(till: TillParts, saleId: Hex, options: RefundOp
   if (wallet !== undefined) walletOf(wallet, till.first.chainId, till.first.line.merchant);
   const sale = await loadSale(till, saleId);
   const id = hashText(`${saleId} ${ref}`) as Hex;
-  let refund = planned(sale, id, amount, till.now());
+  let refund = planned(till, sale, id, amount, till.now());
   const repeated = await isPaid(till, refund, signal);
   if (!repeated) {
     await requireMeans(till, refund.amount, options);
     // First, since a wallet that declines wants no refund.
     const send = await sign(till, sale, refund, options);
-    refund = await record(till, sale, (now) => planned(now, id, refund.amount, refund.at));
+    // A recorded refund cannot be withdrawn, so none is recorded while the hub is away or after the caller has given up.
+    if (options.sender === undefined) await till.device.hub.ask("/info", {}, signal);
+    signal?.throwIfAborted();
+    refund = await record(till, sale, (now) => planned(till, now, id, refund.amount, refund.at));
     await send().catch(async (error: unknown) => {
       // Another tab may have been quicker, or the answer was lost.
       if (signal?.aborted || !(await isPaid(till, refund, signal))) throw error;

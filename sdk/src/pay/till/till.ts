@@ -28,7 +28,7 @@ import {
   type TillHead,
   type TillParts,
 } from "./book.ts";
-import { type DayOptions, dayCsv } from "./day.ts";
+import { type DayOptions, dayCsv, dayNet } from "./day.ts";
 import { Follower } from "./follower.ts";
 import { collectTakings } from "./merchant.ts";
 import { openLine, prepareTill, type TillTerms } from "./open.ts";
@@ -64,7 +64,7 @@ export type NewTillOptions = TillTerms & Pick<TillOptions, "confirmations" | "no
 export interface OrderOptions extends Abortable {
   /** In the token's smallest units. */
   readonly amount: bigint;
-  /** One line of 120 bytes at most. */
+  /** One line of 240 bytes at most. */
   readonly text?: string | undefined;
   /** For a link or a button: many may pay it, and `watch` tells of each. */
   readonly standing?: boolean | undefined;
@@ -269,12 +269,18 @@ export class Till {
     return dayCsv(this.#parts, options);
   }
 
+  /** A day's sales less their fees and that day's refunds: the sum of the CSV's `net` column. */
+  net(options: DayOptions = {}): Promise<bigint> {
+    return dayNet(this.#parts, options);
+  }
+
   /**
-   * Pays a sale, or a part of it, back to the customer's wallet on the chain. What fails after it was signed stays among the
-   * sale's refunds as open: ask again, and do not pay it in cash.
+   * Pays a sale, or a part of it, back to the customer's wallet on the chain. Nothing is recorded while the hub is away.
+   * What fails later stays among the sale's refunds as open, and will be paid: ask again, and do not pay it in cash.
    *
    * @returns It; `repeated` if it had been paid before.
-   * @throws ConunError `PAY_REFUND_EXCEEDS`, `PAY_TAKINGS_SHORT`, `PAY_UNKNOWN`, `PAY_HUB_UNREACHABLE`, `BALANCE_TOO_LOW`.
+   * @throws ConunError `PAY_REFUND_EXCEEDS`, `PAY_TAKINGS_SHORT`, `PAY_UNKNOWN`, `PAY_HUB_UNREACHABLE`, `BALANCE_TOO_LOW`;
+   * `PAY_PENDING` while another refund of the sale is open.
    */
   refund(sale: Hex, options: RefundOptions = {}): Promise<Refund & { readonly repeated: boolean }> {
     const ask = () => refundSale(this.#parts, sale, options);

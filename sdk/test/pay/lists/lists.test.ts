@@ -99,6 +99,22 @@ describe("a list that is paid", function () {
     await rejects(pay(other, { key: "February" }), { code: "LIST_KEY_REUSED" });
   });
 
+  it("pays no row again without a key, nor while an earlier list cannot be compared", async () => {
+    const own = stage.listsOf((await stage.account({ con: CON, coins: CON })).client);
+    const payments = paymentsTo("corrected", 3);
+    const { list, kept } = await own.send(await own.plan({ token: con, payments }));
+    const corrected = [...payments.slice(1), { to: somebody("forgotten"), amount: 1n }];
+    await rejects(own.plan({ token: con, payments: corrected }), {
+      code: "LIST_ROWS_INVALID",
+      message: /already paid 2 of/,
+    });
+    equal((await own.plan({ token: dollar, payments: corrected })).paid, undefined);
+    await stage.forget(kept.cid);
+    await rejects(own.plan({ token: con, payments: corrected }), /no longer in storage/);
+    ok((await own.send(await own.plan({ token: con, payments: corrected, key: "March" }))).receipt);
+    await list.keep();
+  });
+
   it("is paid once where another run gets ahead in the last moment", async () => {
     const [payments, before] = [paymentsTo("race", 1), await held(con, payer.address)];
     const files = new Map<Hex, string>();

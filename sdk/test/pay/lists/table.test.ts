@@ -209,9 +209,11 @@ describe("a table of payments", () => {
     equal(await refusal(`钱包地址,工号,实发工资\n${A},1001,300\n${B},1002,450\n合计,,750`), "paid 300,450");
   });
 
-  it("reports rows that are marked as cancelled or paid", async () => {
-    const { notes } = await read(`address,amount,Paid,status\n${A},1,yes,\n${B},2,no,CANCELLED\n${C},3,no,open`);
-    deepEqual(notes, ["paid although the row says that it is cancelled or already paid: lines 2, 3"]);
+  it("refuses rows that are marked as cancelled or paid", async () => {
+    const rows = `address,amount,Paid,status\n${A},1,yes,\n${B},2,no,CANCELLED\n${C},3,no,open`;
+    match(await refusal(rows), /line 2: "yes" marks it as cancelled or already paid\n.*line 3: "CANCELLED" marks/);
+    match(await refusal(`address,amount,Cancelled?\n${A},1,x`), /line 2: "x" marks it/);
+    equal(await refusal(`address,amount,Paid,status\n${A},0,yes,\n${C},3,no,open`), "paid 3");
   });
 
   it("has messages only for pay codes that are right", async () => {

@@ -35,7 +35,7 @@ export function addGatewayCommands(program: Command, pay: Command, act: Actions<
     )
     .option(
       "--max-coins <amount>",
-      "maximum native tokens for challenging the wrong results of one job (default: unlimited)",
+      "maximum native tokens for challenging the wrong results of one job (default: until challenges have lost the job's budget)",
       amount,
     )
     .option(

@@ -38,7 +38,8 @@ export function addHubCommands(pay: Command, act: Actions<Context>): void {
       "a token to accept besides CON, with its own limits (names and defaults as above), such as 0x...,cover=20,total-cover=500 (repeatable)",
       collect,
     )
-    .option("--merchant <address>", "allow only this merchant to open terminals (repeatable; default: anyone)", collect)
+    .option("--merchant <address>", "allow this merchant to open terminals (repeatable)", collect)
+    .option("--open", "allow anyone to open terminals, and so to lock the hub's funds up to --total-cover")
     .option("--tills-per-day <n>", "maximum new terminals per day (default: 20)", whole(0, 1_000_000))
     .option(
       "--sends-per-day <n>",

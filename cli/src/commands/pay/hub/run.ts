@@ -28,6 +28,7 @@ interface Options extends Limits {
   readonly fee?: number;
   readonly stablecoin?: readonly string[];
   readonly merchant?: readonly string[];
+  readonly open?: boolean;
   readonly tillsPerDay?: number;
   readonly sendsPerDay?: number;
   readonly listClaimsPerDay?: number;
@@ -53,7 +54,7 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   const taken = await Promise.all(given.map(([at, limits]) => tokenOf(client, at, limits)));
   const tokens = taken.map(({ limits }) => limits);
   const most = taken.map(({ token, limits }) => amountText(limits.totalCover ?? 0n, token)).join(" and ");
-  const whose = merchants === undefined ? "any merchant's terminals" : "the listed merchants' terminals";
+  const whose = options.open ? "any merchant's terminals" : "its merchants' terminals";
   const what = `run a payment hub that pays gas, and locks up to ${most} of ${client.address} for ${whose}`;
   if (!(await goesAhead(context, what, { tokens }))) return;
 
@@ -61,6 +62,7 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   const { fee: feeBps, tillsPerDay, sendsPerDay, listClaimsPerDay, host, port } = options;
   await using hub = await startHub({
     ...{ client, folder, tokens, feeBps, merchants, tillsPerDay, sendsPerDay, listClaimsPerDay, origins, host, port },
+    open: options.open,
     keepDays: options.keepDays,
     trustedProxies: options.trustedProxy,
     settleSeconds: options.settle * 3600,
@@ -69,7 +71,9 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   const { url } = hub;
   const status = await hub.status();
   const rows = await statusRows(client, status);
-  out.result({ ok: true, url, folder, ...status }, pairs([["hub", url], ["journal", folder], ...rows]));
+  const admitted = options.open ? "anyone" : (merchants?.join(", ") ?? "no new ones; add --merchant ADDRESS or --open");
+  const text = pairs([["hub", url], ["journal", folder], ["merchants", admitted], ...rows]);
+  out.result({ ok: true, url, folder, ...status }, text);
   const error = await Promise.race([untilAborted(signal), hub.stopped]);
   if (error !== undefined) throw error;
   out.note("stopping; restart the hub within 30 days, or payment channels can take back what they have spent");

@@ -18,7 +18,7 @@ export function addListCommands(pay: Command, act: Actions<Context>): void {
     .option("--token <address>", TOKEN, addressIn)
     .option(
       "--key <text>",
-      "idempotency key; a new key pays the same table again (default: derived from its addresses and amounts)",
+      "idempotency key; a new key pays all rows, even those that were paid before (default: derived from its addresses and amounts)",
     )
     .option("--days <n>", "claim period, after which you can reclaim the rest (default: 90)", whole(1, 365))
     .option("--address-column <name>", "column with addresses or pay codes (default: detected by name)")

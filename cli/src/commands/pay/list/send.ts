@@ -23,8 +23,6 @@ export interface SendOptions extends TableOptions {
 
 const STEPS = { building: "encrypting and hashing the rows", storing: "storing the rows", paying: "paying" };
 const AGAIN = "To pay this table again, give a new --key, such as the month.";
-const NEW_PAYMENT =
-  "If this is a new payment to everyone, give a new --key, such as the month. To correct an amount, pay only the difference, from a table with another name.";
 
 /** `conun pay list send`. */
 export async function listSend(context: Context, name: string, options: SendOptions): Promise<void> {
@@ -45,12 +43,7 @@ export async function listSend(context: Context, name: string, options: SendOpti
   const facts = { rows: plan.rows.length, total: plan.total, token: token.address, payer: plan.payer };
 
   if (plan.paid === undefined) {
-    const earlier = await earlierPayment(session, files, signal);
-    if (earlier !== undefined && key === undefined) {
-      const message = `Nothing was sent: ${earlier}. This would pay every row in full, not only what has changed.`;
-      throw cliError("USAGE", message, { hint: NEW_PAYMENT });
-    }
-    const summary = await summaryOf(session, { table, plan, days, earlier });
+    const summary = await summaryOf(session, { table, plan, days });
     if (dryRun) {
       const value = { ok: true, dryRun, ...facts, balance: plan.balance, notes: table.notes };
       return out.result(value, `${summary}\nnothing was sent (--dry-run)`);
@@ -95,23 +88,13 @@ function appOf(text: string): string {
   throw cliError("USAGE", `--app: "${text}" is not an http(s) address.`);
 }
 
-/** In words, the last payment from a table of this name. */
-async function earlierPayment(session: Session, files: ListFiles, signal: AbortSignal): Promise<string | undefined> {
-  const last = await files.lastPaid(session.lists, signal);
-  if (last === undefined) return undefined;
-  const { list, postedAt } = last;
-  const money = await session.money(list.terms.token);
-  return `a table of this name was paid on ${timeText(postedAt)}: ${money(list.terms.total)} to ${count(list.rows, "row")}`;
-}
-
 interface Planned {
   readonly table: PayTable;
   readonly plan: ListPlan;
   readonly days: number;
-  readonly earlier: string | undefined;
 }
 
-async function summaryOf(session: Session, { table, plan, days, earlier }: Planned): Promise<string> {
+async function summaryOf(session: Session, { table, plan, days }: Planned): Promise<string> {
   const { payments, names, columns } = table;
   const money = await session.money(plan.token.address);
   const byAmount = payments.toSorted((a, b) => Number(a.amount - b.amount));
@@ -133,6 +116,5 @@ async function summaryOf(session: Session, { table, plan, days, earlier }: Plann
     ["public", "all addresses and amounts, and which rows have a message"],
     ["claimable", `${count(days, "day")}; only then can you reclaim what is left`],
     ...table.notes.map((note) => ["note", note] as const),
-    ["note", earlier],
   ]);
 }

@@ -32,7 +32,7 @@ export async function orderCommand(context: Context, given: string, options: Opt
   const payment = await purse.pay(order, { again: again && !signed, signal: device.signal }).catch((error: unknown) => {
     if (signed === undefined || !(isAway(error) || hasCode(error, "INTERRUPTED"))) throw error;
     context.out.note(`for a terminal that is online:\n${codeText(context, signed.code)}`);
-    const hint = `The payment is signed and may still go through. Show its code to the terminal, or retry, which never pays twice. \`conun pay cancel ${signed.number}\` cancels it.`;
+    const hint = `The payment is signed and may still go through. Show its code to the terminal, or retry${again ? " without --again" : ""}, which never pays twice. \`conun pay cancel ${signed.number}\` cancels it.`;
     throw withHint(error, hint);
   });
   await tell(context, purse, payment);

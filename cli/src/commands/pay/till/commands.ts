@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { Context } from "../../../globals.ts";
 
 const AMOUNT = "amount in the terminal's token, such as 3.5";
-const TEXT = "description of the sale: one line of at most 120 bytes";
+const TEXT = "description of the sale: one line of at most 240 bytes";
 const APP = "URL of the web app that opens the link";
 const AT_ONCE = "skip the network lookup, which is slow without a connection";
 const OFFLINE = "use only local data, without contacting the network";

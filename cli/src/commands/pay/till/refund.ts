@@ -1,5 +1,5 @@
 import { withHint } from "@conun/cli-kit";
-import type { Hex } from "@conun/sdk";
+import { ConunError, type Hex } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { payError, type Sale, type Till } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
@@ -14,6 +14,8 @@ interface Options extends TillChoice {
   readonly withoutHub?: boolean;
 }
 
+const NOT_SIGNED = "Nothing was refunded. Run the same command again, with --without-hub if necessary.";
+
 /** `conun pay till refund SALE` */
 export async function refundCommand(context: Context, named: string, options: Options): Promise<void> {
   await using device = new Device(context);
@@ -23,7 +25,9 @@ export async function refundCommand(context: Context, named: string, options: Op
   const sale = await saleOf(till, named);
   const amount = options.amount === undefined ? undefined : amountOf(options.amount, token);
   const part = amount === undefined ? (sale.refunds.length === 0 ? "all" : "the rest") : amountText(amount, token);
-  if (!(await goesAhead(context, `refund ${part} of ${saleText(till, sale)}`, { sale, amount, token }))) return;
+  const earlier = sale.refunds.map((one) => amountText(one.amount, token)).join(", ");
+  const action = `refund ${part} of ${saleText(till, sale)}${earlier && ` (already refunded: ${earlier})`}`;
+  if (!(await goesAhead(context, action, { sale, amount, token }))) return;
 
   const sender = options.withoutHub ? await device.wallet() : undefined;
   const terms = { amount, ref: options.ref, sender, signal: device.signal };
@@ -34,10 +38,11 @@ export async function refundCommand(context: Context, named: string, options: Op
       await confirmSpending(context, "The terminal's unpaid takings do not cover the refund. Pay it from the wallet?");
       return till.refund(sale.id, { ...terms, wallet: await device.wallet() });
     })
-    .catch((error: unknown) => {
-      if (!isAway(error) && !hasCode(error, "INTERRUPTED")) throw error;
-      const hint =
-        "The refund may be in progress: do not pay it in cash. Run the same command again, with --without-hub if necessary.";
+    .catch(async (error: unknown) => {
+      if (!(error instanceof ConunError)) throw error;
+      const open = (await till.sale(sale.id))?.refunds.find(({ state }) => state === "open");
+      if (open === undefined) throw isAway(error) ? withHint(error, NOT_SIGNED) : error;
+      const hint = `The refund of ${amountText(open.amount, token)} is signed and will be paid: do not pay it in cash. To send it now, repeat its command, with --without-hub if necessary.`;
       throw withHint(error, hint);
     });
   const what = `${amountText(refund.amount, token)} to ${refund.to}`;

@@ -9,6 +9,7 @@ import { looksLikeReceiver } from "../pay-code.ts";
 import { deadEnds, type ListPayment, quote, type RowProblem, receiverOf, refuseRows } from "../payment.ts";
 import { tooManyRows } from "../plan.ts";
 import { type DecimalMark, readAmounts } from "./amounts.ts";
+import { closedProblems } from "./closed.ts";
 import { type ColumnNames, type Columns, columnsOf } from "./columns.ts";
 import { currencyHint, currencyProblems } from "./currency.ts";
 import { splitProblems } from "./split.ts";
@@ -47,6 +48,7 @@ const HINTS = {
   mark: "Say by --decimal point or --decimal comma what begins the decimals.",
   split: 'Put such an amount in quotes, as in "1,250". If the cells are separate values, add --separate-numbers.',
   repeats: "--allow-repeats pays each row of an address.",
+  closed: "If such a row is to be paid, clear the cell that marks it.",
   messages: "Receivers get their pay codes by `conun pay list code`; --no-messages pays without messages.",
 };
 
@@ -118,13 +120,13 @@ export async function readPayTable(
     }
     if (amount !== undefined) payments.push({ ...row, amount, line, cells });
   }
+  refuse(closedProblems(names, payments), HINTS.closed);
   refuseRows(problems, "line", [...hints].join(" "));
   const notes = [
     head.isGuessed ? `the names of the columns seem to be in line ${names.line}, below a title` : undefined,
     read.note,
     linesNote("left out as units or totals", [...left.units, ...left.totals]),
     linesNote("left out, with an amount of zero", zeros),
-    linesNote("paid although the row says that it is cancelled or already paid", closedLines(names, payments)),
     linesNote("paid although the address has a row above", repeats),
   ].filter((note) => note !== undefined);
   return { payments, names: names.cells, separator: head.separator, columns, notes };
@@ -174,17 +176,6 @@ function paymentOf(
   if (code && address && address.slice(0, 42).toLowerCase() !== receiver.to)
     return "its pay code is of another address";
   return { ...payment, to: payment.to.toLowerCase() };
-}
-
-/** Lines with a status such as "cancelled", or with "yes" under "Paid". */
-function closedLines(names: CsvRecord, rows: readonly CsvRecord[]): number[] {
-  const paid = names.cells.findIndex((name) => /^(already )?paid$|^bezahlt$|^지급 ?(여부|완료)$/.test(wordsOf(name)));
-  const isClosed = (cell: string, at: number): boolean =>
-    (at === paid
-      ? /^(y|yes|true|x|ja|예)$/i
-      : /^(cancell?ed|void(ed)?|paid|rejected|storniert|취소|지급 ?완료)$/i
-    ).test(cell);
-  return rows.filter(({ cells }) => cells.some(isClosed)).map(({ line }) => line);
 }
 
 function linesNote(what: string, lines: readonly number[]): string | undefined {
