@@ -26,7 +26,7 @@ export function readToml(
   try {
     return parse(text);
   } catch (error) {
-    const why = error instanceof TomlError ? error.message.split("\n")[0] : String(error);
+    const why = error instanceof TomlError ? `${error.message.split("\n")[0]} (line ${error.line})` : String(error);
     throw fail(`The configuration file ${path} is not TOML: ${why}`, error);
   }
 }

@@ -436,7 +436,7 @@ export function compose({
       public: nodePay?.status(),
       phones: phones && { address: phones.address, crew: phones.status() },
     }),
-    ...{ ...shared, upgrade, containers, metrics, preparer },
+    ...{ ...shared, upgrade, containers, metrics, preparer, tally: computing.tally },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const disk = new DiskWatch(shared);

@@ -32,6 +32,11 @@ export const workerErrors = {
     what: "No amount was given, and `simulate` does not recommend staking.",
     hint: "`conun-worker simulate` says why. To stake anyway, give an amount: `conun-worker stake setup AMOUNT`.",
   },
+  MAY_BE_SWITCHED_OFF: {
+    exit: exitCode.usage,
+    what: "A personal computer would get stake that switching it off can cost, and its owner has no defender.",
+    hint: "Join a fleet, which needs no stake: `conun-worker join URL`. If this machine stays on day and night, add `--stays-on`. Otherwise name a defender first: `conun-worker stake defender ADDRESS`.",
+  },
   OPERATOR_KNOWN: {
     exit: exitCode.usage,
     what: "The operator works for an owner already.",

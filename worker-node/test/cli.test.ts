@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { con, type Hex, transfer } from "@conun/sdk";
@@ -173,6 +173,40 @@ describe("conun-worker, the command", function () {
     const { out } = await run(["why"]);
     rmSync(join(state, "status.json"));
     expect(out).to.match(/The worker does not run; 1 result stays open until .*Z, or up to 0\.1 CON can be lost\./);
+  });
+
+  it("offers a home PC a fleet, and stakes there only if it stays on, has a defender or has stake already", async () => {
+    const home = stage.folder();
+    const network = { rpc: [stage.node.url], storage: [], deployment: stage.deployment, money: { playMoney: false } };
+    await saveNetwork({ name: "town", ...network }, { path: join(home, "networks.json") });
+    const env = { CONUN_CONFIG_DIR: home, CONUN_DATA_DIR: home, CONUN_NETWORK: "town", CONUN_RUN_MODE: "auto" };
+    const [owner, first, second] = [9, 10, 11].map((index) => stage.wallet(index));
+    await transfer(stage.requester, { to: owner.address as Hex, amount: con("100") });
+    const signer = await startSigner([owner, first, second].map(({ privateKey }) => privateKey));
+    const stake = (operator, ...words: string[]) =>
+      run(
+        [
+          ...["stake", ...words, "--yes", "--signer", signer.url, "--signer-account", operator.address],
+          ...["--wallet-signer", signer.url, "--wallet-account", owner.address],
+        ],
+        env,
+      );
+    const refusal = /MAY_BE_SWITCHED_OFF.*conun-worker join URL.*--stays-on/s;
+    try {
+      expect((await run(["init", "--owner", owner.address], env)).err).to.match(refusal);
+      expect(existsSync(join(home, "keystores"))).to.equal(false);
+      expect((await stake(first, "setup", "10")).err).to.match(refusal);
+      expect(signer.asked).not.to.include("eth_signTransaction");
+      expect((await stake(first, "setup", "10", "--stays-on")).out).to.match(/staked +10 CON/);
+      expect((await stake(first, "setup", "20")).out).to.match(/staked +20 CON/);
+      await stake(second, "defender", first.address);
+      expect((await stake(second, "setup", "10")).out).to.match(/staked +30 CON/);
+      expect((await run(["init", "--signer", signer.url, "--signer-account", second.address], env)).err).to.contain(
+        "join a fleet instead of staking",
+      );
+    } finally {
+      await signer.stop();
+    }
   });
 
   it("works with keys that external signers have: the operator's and the owner's", async () => {

@@ -35,7 +35,7 @@ useSimulation();
 /** Accounts of owners; the next one is their operator. */
 const [ADA, GRACE, HAND] = [1, 3, 5];
 const JOB = {
-  ...{ resolver: "votes", retries: 0, batchSize: 3, budget: con("100"), bond: con("10") },
+  ...{ resolver: "votes", replicas: 1, retries: 0, batchSize: 3, budget: con("100"), bond: con("10") },
   price: { taskFee: con("1"), stepPrice: 0n },
   limits: { steps: 10_000_000n, memoryBytes: 2 ** 22, outputBytes: 2 ** 17 },
 } as const satisfies JobOptions;

@@ -24,13 +24,17 @@ const words = texts({
     unreachable:
       "No coordinator or lab answers at this address. Check that you copied all of it, and check your connection.",
     noFleet:
-      "This network offers no public fleet. Ask its operator for a coordinator's URL, or continue below to work with your own stake.",
+      "This network offers no public fleet. Ask its operator for a coordinator's URL. Only a machine that stays on should work with its own stake, below.",
     invitation:
       "This network needs a valid invitation. Copy all of yours again. If it has expired or was revoked, ask the administrator for a new one.",
     noPlace:
       "This invitation is not for machines, or all its places are taken. Ask the administrator for an invitation for machines.",
     refused: "This machine cannot join with this address. The details say why.",
     settings: "This machine's settings or folders keep it from joining. Show the details to its administrator.",
+    switchedOff:
+      "If you switch this machine off or let it sleep, you can lose stake, even for right results. Join a fleet instead: it needs no stake, and you can switch off at any time. To stake anyway, confirm that the machine stays on, and then continue.",
+    notApplied: "The settings are saved. The worker was started elsewhere, so restart it there to apply them.",
+    setting: "A setting is not valid, so nothing was saved. The details name it.",
     locked: "A worker is already running in another window. Close that window and try again.",
     service:
       "The worker is running, but cannot start automatically on this machine. Start it on this page after each restart.",
@@ -61,12 +65,16 @@ const words = texts({
     unreachable:
       "이 주소에서 응답하는 코디네이터나 연구실이 없습니다. 전체를 복사했는지, 인터넷이 연결되어 있는지 확인하세요.",
     noFleet:
-      "이 네트워크에는 공개 플릿이 없습니다. 운영자에게 코디네이터의 주소를 묻거나, 아래에서 내 보증금으로 시작하세요.",
+      "이 네트워크에는 공개 플릿이 없습니다. 운영자에게 코디네이터의 주소를 물어보세요. 아래의 내 보증금으로 일하기는 늘 켜 두는 컴퓨터에서만 하세요.",
     invitation:
       "유효한 초대 링크가 있어야 하는 네트워크입니다. 링크 전체를 다시 복사하세요. 만료되었거나 취소되었다면 관리자에게 새로 받으세요.",
     noPlace: "컴퓨터용 초대 링크가 아니거나 자리가 모두 찼습니다. 관리자에게 컴퓨터용 초대 링크를 요청하세요.",
     refused: "이 주소로는 참여할 수 없습니다. 이유는 아래 자세한 내용에 있습니다.",
     settings: "이 컴퓨터의 설정이나 폴더 때문에 참여할 수 없습니다. 아래 자세한 내용을 관리자에게 보여 주세요.",
+    switchedOff:
+      "이 컴퓨터를 끄거나 절전 상태로 두면 결과가 맞아도 보증금을 잃을 수 있습니다. 대신 플릿에 참여하세요. 보증금이 필요 없고 언제든 꺼도 됩니다. 그래도 보증금을 맡기려면 늘 켜 둔다고 확인한 뒤 계속하세요.",
+    notApplied: "설정을 저장했습니다. 작업 프로그램을 다른 곳에서 시작했으므로, 적용하려면 그곳에서 다시 시작하세요.",
+    setting: "잘못된 설정이 있어서 아무것도 저장하지 않았습니다. 어느 설정인지는 아래 자세한 내용에 있습니다.",
     locked: "다른 창에서 작업 프로그램이 돌고 있습니다. 그 창을 닫고 다시 시도하세요.",
     service:
       "지금은 켜졌지만 이 컴퓨터에서는 저절로 시작하게 할 수 없습니다. 컴퓨터를 켤 때마다 이 페이지에서 시작하세요.",
@@ -92,6 +100,7 @@ const SAID: readonly (readonly [RegExp, keyof typeof words])[] = [
   [/^CONFIG_INVALID$/, "config"],
   [/^KEYSTORE_MISSING$/, "key"],
   [/^(BALANCE|GAS)_TOO_LOW$/, "money"],
+  [/^MAY_BE_SWITCHED_OFF$/, "switchedOff"],
   [/^OWNER_BUSY$/, "busy"],
   [/^STEP_PAST$/, "past"],
   [/^JOIN_CODE_/, "line"],
@@ -112,8 +121,14 @@ const SAID_OF_JOIN: typeof SAID = [
   [/^CONFIG_INVALID$/, "settings"],
 ];
 
+/** The same if settings were to be saved. */
+const SAID_OF_SETTINGS: typeof SAID = [
+  [/^WORKER_LOCKED$/, "notApplied"],
+  [/^(ARGUMENT|CONFIG)_INVALID$/, "setting"],
+];
+
 function keyOf({ act, code }: Failure): keyof typeof words {
-  const said = act === "join" ? [...SAID_OF_JOIN, ...SAID] : SAID;
+  const said = [...(act === "join" ? SAID_OF_JOIN : []), ...(act === "settings" ? SAID_OF_SETTINGS : []), ...SAID];
   return said.find(([codes]) => codes.test(code))?.[1] ?? "other";
 }
 

@@ -11,7 +11,11 @@ export const machineWords = texts({
     stopping: "stopping",
     watching: "checking others' results",
     working: "working",
+    paused: "paused",
     idle: "idle",
+    jobs: "Working on:",
+    tasksToday: "Tasks finished today",
+    tasksInAll: "Tasks finished in total",
     cores: (running: number, limit: number) => `${running}/${limit} cores`,
     week: "Earned in the last 7 days",
     weekNote:
@@ -46,7 +50,11 @@ export const machineWords = texts({
     stopping: "멈추는 중",
     watching: "검사 중",
     working: "일하는 중",
+    paused: "쉬는 중",
     idle: "지금 하는 일감 없음",
+    jobs: "지금 하는 작업:",
+    tasksToday: "오늘 끝낸 일감",
+    tasksInAll: "지금까지 끝낸 일감",
     cores: (running: number, limit: number) => `${running}/${limit} 코어`,
     week: "지난 7일 동안 번 금액",
     weekNote:
@@ -98,8 +106,8 @@ const OBSTACLES = {
 /** Why this machine does not compute just now. */
 const HOLDS: Readonly<Record<HoldReason, string>> = {
   paused: "잠시 멈추도록 했습니다.",
-  never: "run.mode가 never입니다.",
-  hours: "run.hours에서 정한 시간이 아닙니다.",
+  never: "계산하지 않도록 설정되어 있습니다.",
+  hours: "계산하도록 정한 시간이 아닙니다.",
   unknown: "이 컴퓨터를 누가 쓰고 있는지 알 수 없습니다.",
   "in-use": "누군가 이 컴퓨터를 쓰고 있습니다.",
   "full-screen": "전체 화면 프로그램이 켜져 있습니다.",
@@ -179,7 +187,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
 const SEATS = {
   "not-connected": "연결되어 있지 않습니다.",
   starting: "방금 연결되었습니다.",
-  computes: "연결되어 일할 수 있습니다.",
+  "seeks-hub": "코디네이터를 찾는 중입니다.",
+  "no-hub": "코디네이터에 연결되어 있지 않습니다.",
 };
 
 const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(

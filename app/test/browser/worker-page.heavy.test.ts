@@ -2,18 +2,26 @@ import { existsSync, mkdtempDisposableSync, mkdtempSync, readFileSync, rmSync, w
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { withClient } from "@conun/cli-kit";
-import { type Address, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
-import { keystoreAddress, type NetworkDefinition } from "@conun/sdk/node";
+import { type Address, Conun, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
+import { keystoreAddress, type NetworkDefinition, saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
+import { until } from "../../../test/lib/until.ts";
+import { weekTime } from "../../../worker-node/src/idle/hours.ts";
 import type { MachineReport, SeatRow } from "../../../worker-node/src/page/machine-report.ts";
+import { readProgress } from "../../../worker-node/src/page/progress.ts";
 import { type ServedPage, servePage } from "../../../worker-node/src/page/serve.ts";
+import { readStatus } from "../../../worker-node/src/services/status/status-file.ts";
 import { PageMachine } from "../../../worker-node/test/lib/page-process.ts";
 import { barriers } from "../lib/axe.ts";
 import { startCoordinator } from "../lib/coordinator.ts";
+import { startMarket } from "../lib/market.ts";
 import { hasBrowser, openStage, visit } from "../lib/stage.ts";
 
 const DAY = 86_400;
+const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
+/** Hours that do not include the time of the test. */
+const OTHER_DAY = `${weekTime(new Date(Date.now() + 3 * DAY * 1000)).slice(0, 3)} 01:00-02:00`;
 const machine: MachineReport = {
   name: "attic <b>\u202e1</b>",
   state: "idle",
@@ -172,6 +180,23 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     expect(errors).to.deep.equal([]);
   });
 
+  it("sees the finished tasks, and sets hours that the running worker follows", async () => {
+    await page.locator(".facts", { hasText: /오늘 끝낸 일감[1-9]/ }).waitFor();
+    await page.getByLabel("스레드 수").fill("2");
+    await see("환경 변수 CONUN_WORK_CORES에서 정한 값입니다");
+    await page.getByLabel("스레드 수").fill("1");
+    await page.getByLabel("계산할 시간").fill("밤에만");
+    await see("시간을 읽을 수 없습니다");
+    await page.getByLabel("계산할 시간").fill(OTHER_DAY);
+    await press("저장");
+    await see("설정을 저장했습니다");
+    await press("그만하기");
+    await until("its hours hold it", () => readStatus(hub.stateDir)?.fleet?.own?.hold?.reason === "hours" || undefined);
+    await press("지금 바로 한 시간 동안 계산하기");
+    await hub.at("run", ({ rests }) => rests?.isNow === false);
+    expect(errors).to.deep.equal([]);
+  });
+
   it("joins a seat after a slip of the finger, makes a new line, and sees that the seat is gone", async () => {
     const opening = seat.click();
     await press("좌석 안내문 보기");
@@ -188,7 +213,7 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     await there.getByLabel("저절로 시작").uncheck();
     await press("연결하기", there);
     await see("연결 코드를 잘못 입력했거나", there);
-    expect([await there.locator("h2").textContent(), await typed.inputValue()]).to.deep.equal([
+    expect([await there.locator(".setup h2").textContent(), await typed.inputValue()]).to.deep.equal([
       "연결되지 않았습니다",
       slip,
     ]);
@@ -204,6 +229,7 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     expect(await page.locator(".table").textContent()).not.to.match(/default|일감 0개/);
     await page.getByText("손님이 연결 코드를 봤다면").click();
     await Promise.all([press("새 코드 만들기"), press("좌석에서 빼기", there)]);
+    await press("지금 나가기", there);
     const line = await page.locator(".sheet code").textContent();
     expect(await hub.refuses({ act: "listenAt", host: "none of its own" })).to.equal("ARGUMENT_INVALID");
     expect(line?.split("/").pop())
@@ -241,58 +267,168 @@ describe("a café's owner who reads Korean and has no terminal", function () {
 
 describe("a PC's owner who has a public coordinator's command", function () {
   this.timeout(600_000);
+  this.bail(true);
+  const opened = new AsyncDisposableStack();
+  let pc: PageMachine;
+  let market: Awaited<ReturnType<typeof startMarket>>;
+  let page: Page;
+  let errors: readonly string[];
+  let [url, pageUrl, config, keys, unit] = ["", "", "", "", ""];
 
-  it("joins with one click, starts at login, sees where the pay goes, and leaves with the key", async function () {
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const see = (text: string | RegExp, on = page) => on.getByText(text).first().waitFor();
+  const paste = async (text: string, answer: string) => {
+    await page.getByLabel("URL, invitation or join code").fill(text);
+    await press("Join");
+    await see(answer);
+  };
+  const save = async () => {
+    await press("Save");
+    await page.getByText("The settings are saved.", { exact: true }).waitFor();
+  };
+  const isHeldBy = (code: string) => pc.at("seat", ({ state }) => state?.code === code);
+  const networkOf = ({ chain, storage, deployment }) => ({ rpc: [chain.rpc], storage: [storage.url], deployment });
+
+  before(async function () {
     if (!hasBrowser) return this.skip();
-    await using opened = new AsyncDisposableStack();
-    const pc = new PageMachine(opened.use(mkdtempDisposableSync(join(tmpdir(), "conun-pc-"))).path);
+    // Without other workers, which would take the node's tasks.
+    market = await startMarket({ signal: new AbortController().signal });
+    opened.defer(() => market.stop());
+    const home = opened.use(mkdtempDisposableSync(join(tmpdir(), "conun-pc-"))).path;
+    [config, keys] = [join(home, "worker.toml"), join(home, "keystores")];
+    unit = join(home, ".config/systemd/user/conun-worker.service");
+    url = await startCoordinator(market, opened);
+    pc = new PageMachine(home, { CONUN_WORK_CORES: "" });
     opened.defer(() => pc.switchOff());
-    const { market } = await openStage();
-    const [url, { ownerUrl }] = await Promise.all([startCoordinator(market, opened), pc.click()]);
-    const { page, errors } = await visit(ownerUrl, { width: 380 });
+    const clicked = await pc.click();
+    pageUrl = clicked.url;
+    ({ page, errors } = await visit(clicked.ownerUrl, { width: 380 }));
     opened.defer(() => page.context().close());
-    const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
-    const paste = async (text: string, answer: string) => {
-      await page.getByLabel("URL, invitation or join code").fill(text);
-      await press("Join");
-      await page.getByText(answer).waitFor();
-    };
-    const config = join(pc.home, "worker.toml");
-    const keys = join(pc.home, "keystores");
-    const unit = join(pc.home, ".config/systemd/user/conun-worker.service");
+  });
+  after(() => opened.disposeAsync());
 
+  it("is kept from staking on a PC that may be switched off, and can still join a fleet", async () => {
+    const town = { name: "town", ...networkOf(market), money: { playMoney: false } };
+    await saveNetwork(town, { path: join(pc.home, "networks.json") });
+    writeFileSync(config, '[run]\nmode = "auto"\n');
+    await page.getByText("Work with your own stake").click();
+    await page.getByLabel("Network address").fill("town");
+    await press("Next");
+    await see("Join a fleet instead");
+    expect(existsSync(keys)).to.equal(false);
+    expect(await barriers(page)).to.deep.equal([]);
+    await press("This machine stays on day and night");
+    await page.getByText("Join a fleet instead").waitFor({ state: "detached" });
+    expect(readProgress(pc.stateDir).staysOn).to.equal(true);
+    rmSync(config);
+  });
+
+  it("reads the terms before joining, starts at login, and sees where the pay goes", async () => {
     await paste("conun-worker join --containers --service", "This is not a complete URL, invitation or join code.");
     await paste(`${url}/invte/s3cret`, "No coordinator or lab answers at this address.");
     expect(JSON.stringify(await pc.view())).not.to.contain("s3cret");
+    await paste(`conun-worker join ${url}`, "The coordinator keeps 15%");
+    await see("it cannot estimate your wait or your earnings");
     expect([config, keys, unit].filter(existsSync)).to.deep.equal([]);
     expect(await barriers(page)).to.deep.equal([]);
 
-    await paste(`conun-worker join ${url}`, "Connected to the public fleet");
-    await page.getByText("The coordinator keeps 15%").waitFor();
+    await press("Accept and join");
+    await see("Connected to the public fleet");
+    await page.locator(".facts", { hasText: /Earned0 CON.*Paid0 CON/ }).waitFor();
     const address = await keystoreAddress(join(keys, "node.json"));
     expect(await page.locator("main code").allTextContents()).to.deep.equal([address, keys]);
-    expect(await page.locator(".facts").textContent()).to.match(/Earned0 CON.*Paid0 CON/);
     expect(readFileSync(config, "utf8")).to.contain('mode = "auto"');
     expect(existsSync(unit), "it starts at login").to.equal(true);
     expect(await barriers(page)).to.deep.equal([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
+  });
 
+  it("sets a schedule and limits, which keeps the file's comments, and overrides the schedule for an hour", async () => {
+    writeFileSync(config, '[run] # mine\nmode = "auto" # at first\n\n[work]\ncores = 2\nmax_task_seconds = 200\n');
+    const threads = page.getByLabel("Threads");
+    await until("the form follows the file", async () => (await threads.inputValue()) === "2" || undefined);
+    await threads.fill("0");
+    await see(/Enter a whole number from 1 to \d+/);
+    await threads.fill("1");
+    await page.getByLabel("Hours").fill("22-7");
+    await see("These hours cannot be read.");
+    expect(await page.getByRole("button", { name: "Save" }).isDisabled()).to.equal(true);
+    await page.getByLabel("Hours").fill(OTHER_DAY);
+    await page.getByLabel("Even while in use").check();
+    await save();
+    expect(readFileSync(config, "utf8")).to.equal(
+      `[run] # mine\nhours = [ "${OTHER_DAY}" ]\nmode = "always" # at first\n\n[work]\ncores = 1\nmax_task_seconds = 200\n`,
+    );
+    await see(`Its schedule allows no work before ${OTHER_DAY.slice(0, 9)}`);
     await press("Compute now for one hour");
-    await pc.at("seat", ({ state }) => state?.code === "computes");
+    await isHeldBy("computes");
+    await see("idle · 0/1 cores");
+  });
+
+  it("sees the PC compute, and its tasks and earnings, also in a second tab", async () => {
+    const second = await page.context().newPage();
+    await second.goto(pageUrl);
+    await market.give(market.account(1).address, con("10000"));
+    await using requester = await Conun.connect({ ...networkOf(market), signer: market.account(1) });
+    let isSeen = false;
+    const seen = Promise.all([page, second].map((tab) => see("working · 1/1 cores", tab))).finally(() => {
+      isSeen = true;
+    });
+    const inputs = ["20000000", "20000001", "20000002", "20000003"];
+    while (!isSeen) {
+      const options = { price: { stepPrice: con("0.01") }, batchSize: inputs.length, budget: con("500") };
+      await (await requester.map(PRIMES, inputs, options)).settle();
+    }
+    await seen;
+    for (const tab of [page, second]) {
+      await see("idle · 0/1 cores", tab);
+      await tab.locator(".facts", { hasText: /Tasks finished today[1-9]/ }).waitFor();
+      await tab.locator(".facts", { hasText: /Held back(?!0 CON)/ }).waitFor();
+    }
+    expect(await second.locator("main button").count()).to.equal(0);
+    await second.close();
+  });
+
+  it("is told of a typo in the file, also on a page that is opened afterwards, and corrects it there", async () => {
+    const valid = readFileSync(config, "utf8");
+    writeFileSync(config, valid.replace("01:00-02:00", "1-2"));
+    await see(`In ${config}: run.hours`);
+    await page.goto("about:blank");
+    await pc.close();
+    await page.goto((await pc.click()).ownerUrl);
+    await see(`In ${config}: run.hours`);
+    expect(await page.locator("main").textContent()).not.to.match(/\bstake|wallet/i);
+    expect(await barriers(page)).to.deep.equal([]);
+    await page.getByLabel("Hours").fill(OTHER_DAY);
+    await press("Save");
+    await see("Connected to the public fleet");
+    expect(readFileSync(config, "utf8")).to.equal(valid);
+  });
+
+  it("leaves only after a question, still sees held-back pay and the key, and joins again without the pause", async () => {
+    const address = await keystoreAddress(join(keys, "node.json"));
     await press("Pause");
-    await pc.at("seat", ({ state }) => state?.code === "paused");
-    await press("Turn off");
-    await page.getByText("The worker is off").waitFor();
+    await isHeldBy("paused");
     await press("Leave the public fleet");
+    await see(`is not paid yet, and will go to the key in ${keys}`);
+    expect(await pc.at("seat")).to.include({ running: true });
+    await press("Leave now");
+    await see(`Your earnings at ${url}`);
+    await page.locator(".facts", { hasText: /Held back(?!0 CON)/ }).waitFor();
+    expect(await page.locator("main code").allTextContents()).to.deep.equal([address, keys]);
     expect(await page.getByLabel("URL, invitation or join code").inputValue()).to.equal("");
-    expect([existsSync(unit), existsSync(join(keys, "node.json"))]).to.deep.equal([false, true]);
+    expect(existsSync(unit)).to.equal(false);
 
     // The address of a web app that offers the coordinator, on a machine whose service manager does not answer.
     writeFileSync(join(pc.home, "bin", "systemctl"), "#!/bin/sh\nexit 1\n");
-    await paste(`${url}/index.html#/earn`, "cannot start automatically on this machine");
-    const again = await pc.at("seat");
-    expect(again).to.include({ hub: url, running: true, withMachine: false });
+    await paste(`${url}/index.html#/earn`, "Accept and join");
+    await press("Accept and join");
+    await see("cannot start automatically on this machine");
+    const again = await isHeldBy("hours");
+    expect(again).to.include({ hub: url, running: true, paused: false, withMachine: false });
     expect(again.publicNode?.address).to.equal(address);
+    await press("Turn off");
+    await see("The worker is off");
     expect(errors).to.deep.equal([]);
   });
 });

@@ -42,7 +42,7 @@ export function bareContextOf(command: Command, signal: AbortSignal): BareContex
   return { out: processOutput(output as OutputFormat), yes: yes === true, verbose: verbose === true, signal };
 }
 
-export function contextOf(command: Command, signal: AbortSignal): CommandContext {
+export function contextOf(command: Command, signal: AbortSignal, load = loadConfig): CommandContext {
   const options: Record<string, unknown> = command.optsWithGlobals();
   const flags = {
     network: options.network,
@@ -68,7 +68,7 @@ export function contextOf(command: Command, signal: AbortSignal): CommandContext
     "phones.enabled": options.phones === undefined ? undefined : true,
     "phones.host": typeof options.phones === "string" ? options.phones : undefined,
   };
-  const loaded = loadConfig({ file: options.config as string | undefined, flags });
+  const loaded = load({ file: options.config as string | undefined, flags });
   return { loaded, ...bareContextOf(command, signal) };
 }
 

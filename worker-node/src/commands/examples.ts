@@ -42,4 +42,4 @@ export const EXAMPLES = [
 ];
 
 /** The commands whose first example `conun-worker --help` shows. */
-export const OVERVIEW = ["simulate", "init", "stake setup", "doctor", "start", "status"];
+export const OVERVIEW = ["join", "simulate", "init", "stake setup", "doctor", "start", "status"];

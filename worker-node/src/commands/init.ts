@@ -6,6 +6,7 @@ import { changeConfig } from "../config/edit.ts";
 import { sharedFiles } from "../config/shared-home.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
+import { offerFleet, requireStaysOn, type StaysOnOption } from "./home-pc.ts";
 import { type PriceFlags, pricesToKeep, withPrices } from "./init-prices.ts";
 import { initialise } from "./initialise.ts";
 import { systemWorkerNote } from "./key-advice.ts";
@@ -13,7 +14,7 @@ import { operatorPassword, unlockOperator } from "./operator.ts";
 import { scopesOf } from "./stake-allocation.ts";
 import { proposedAmount } from "./stake-amount.ts";
 
-export interface InitOptions extends PriceFlags {
+export interface InitOptions extends PriceFlags, StaysOnOption {
   readonly owner?: string;
   readonly amount?: string;
   readonly validDays: number;
@@ -28,6 +29,10 @@ export async function initCommand(context: CommandContext, options: InitOptions)
   if (other !== undefined) out.note(other);
   const shared = sharedFiles(loaded);
   if (shared !== undefined) out.note(`Warning: ${shared.problem} ${shared.fix}`);
+  // A machine with an operator key can no longer be a node at login, so this comes before the key is made.
+  if (options.owner !== undefined)
+    await requireStaysOn(context, { ...options, owner: address(options.owner, "--owner") });
+  else offerFleet(context);
   const settings = await pricesToKeep(context, options);
   const answers = { password: newPassword(context), settings };
   const { operator, configFile, madeConfig, madeKey } = await initialise(context, answers);

@@ -7,6 +7,7 @@ import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk
 import { withSettings } from "../config/edit.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { type CommandContext, networkOf } from "./context.ts";
+import { hasDisplay } from "./home-pc.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
 
 /** What somebody has answered, at a terminal or on the machine's page. */
@@ -51,9 +52,7 @@ async function writeConfig(path: string, text: string): Promise<boolean> {
 
 /** People sit at machines with a display; but whoever tries things out on the local network wants to see them work. */
 export function modeFor(network: string): "always" | "auto" {
-  const { DISPLAY, WAYLAND_DISPLAY } = process.env;
-  const hasDisplay = process.platform !== "linux" || Boolean(DISPLAY || WAYLAND_DISPLAY);
-  return hasDisplay && network !== "local" ? "auto" : "always";
+  return hasDisplay() && network !== "local" ? "auto" : "always";
 }
 
 function template(network: string): string {

@@ -44,6 +44,7 @@ export async function joinFleet(
     name,
     id: seatId(name),
     version: VERSION,
+    progress: note,
     onState: (text, state) => {
       out.note(text);
       note.tell(text, state);

@@ -111,7 +111,7 @@ export async function runPublicNode(
     `This machine joins ${url} with ${cores} of its cores, ${when}.\nIt is paid at ${key.address}. Back up ${dirname(wallet)}, which holds the key.`,
   );
   spareMemory(signal);
-  const surroundings = { ...surroundingsOf(context), config, onState };
+  const surroundings = { ...surroundingsOf(context), config, onState, progress: note };
   await runNode(
     {
       url,
@@ -169,7 +169,6 @@ export async function savePublicNode(
   const { loaded, out } = context;
   const { key, wallet } = await openNodeKey(loaded);
   const configFile = loaded.file ?? defaultPaths().config;
-  if (!existsSync(configFile)) await writePrivate(configFile, "", false);
   await changeConfig(configFile, { "run.mode": modeOf(loaded, options) });
   if (modeOf(loaded, options) === "always") {
     out.note(`It computes even while this machine is in use. To change that, set mode = "auto" in ${configFile}.`);

@@ -1,6 +1,7 @@
 import { describeError } from "@conun/sdk";
 import { shortText } from "../simulate/describe.ts";
 import type { CommandContext } from "./context.ts";
+import { offerFleet } from "./home-pc.ts";
 import { hasOperator } from "./operator.ts";
 import { simulate } from "./simulate.ts";
 
@@ -10,6 +11,7 @@ export async function showNewcomer(context: CommandContext): Promise<void> {
   if (hasOperator(loaded)) {
     out.note("This worker has no stake, so it cannot take work yet. It starts automatically once it has some.");
   }
+  offerFleet(context);
   try {
     const { week, advice } = await simulate(context);
     out.note(`\n${shortText(week, advice)}\n`);

@@ -1,21 +1,26 @@
 import { untilAborted } from "@conun/cli-kit";
 import { failure, getOwnerOf } from "@conun/sdk";
 import { SeatBooks } from "../fleet/books.ts";
+import { readNodeRecords } from "../fleet/public/node-record.ts";
 import { lastDays, reportSeats } from "../fleet/report.ts";
+import { isSavedSeat } from "../fleet/saved-code.ts";
 import { updateOlderCopy } from "../installation/windows/update-copy.ts";
 import { newTicket } from "../page/access.ts";
 import { Desk } from "../page/desk.ts";
 import { KeptEarnings } from "../page/kept-earnings.ts";
-import type { Earned, PageData } from "../page/machine-report.ts";
+import { labOf } from "../page/lab.ts";
+import type { Earned, MachineReport, PageData } from "../page/machine-report.ts";
 import { openBrowser } from "../page/open-browser.ts";
 import { runningPage, takePresence } from "../page/presence.ts";
 import { readProgress } from "../page/progress.ts";
-import { earnedOf, reportOf, seatRows } from "../page/report.ts";
+import { accountOf } from "../page/public-node.ts";
+import { earnedOf, nodeReportOf, reportOf, seatRows } from "../page/report.ts";
 import { type ServedPage, servePage } from "../page/serve.ts";
+import { readTaskCounts } from "../services/status/task-tally.ts";
 import { readDatabase } from "../store/database.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { recentEarnings } from "./earnings.ts";
-import { hasOperator, operatorAddress } from "./operator.ts";
+import { operatorAddress } from "./operator.ts";
 import { type LocalState, localState } from "./status.ts";
 import { obstaclesOf } from "./why.ts";
 
@@ -72,14 +77,32 @@ async function serve(desk: Desk, port: number, open: boolean): Promise<ServedPag
   const data = async (): Promise<PageData> => {
     const { context } = desk;
     const state = await localState(context);
-    const earned = await earnings.of(state.status, () => readEarned(context));
-    return { machines: [reportOf(state, obstaclesOf(state, context), earned)], seats: readSeats(context, state) };
+    const machine = await readMachine(context, state, earnings);
+    const { mistake } = desk;
+    const reasons = mistake === undefined ? machine.reasons : [{ code: "config", what: mistake, todo: "" }];
+    return { machines: [{ ...machine, reasons }], seats: readSeats(context, state) };
   };
   return servePage(port, data, desk).catch((cause: Error) => {
     if (open && port === USUAL_PORT) return servePage(0, data, desk);
     const hint = "Name another port with --port, or 0 for any that is free.";
     throw failure("ARGUMENT_INVALID", `Cannot listen on port ${port}: ${cause.message}.`, { cause, hint });
   });
+}
+
+async function readMachine(context: CommandContext, state: LocalState, earnings: KeptEarnings): Promise<MachineReport> {
+  const { stateDir } = context.loaded;
+  const { operator, seat, status } = state;
+  const tasks = readTaskCounts(stateDir);
+  if (operator !== undefined) {
+    const earned = await earnings.of(status, () => readEarned(context));
+    return { ...reportOf(state, obstaclesOf(state, context), earned), tasks };
+  }
+  const record = readNodeRecords(stateDir).find(({ terms }) => seat === undefined || terms.url === seat.hub);
+  const account = record && accountOf(record);
+  if (seat !== undefined) return { ...nodeReportOf(seat), tasks, account };
+  if (account !== undefined || isSavedSeat(context.loaded))
+    return { ...reportOf(state, [], undefined), tasks, account };
+  return reportOf(state, obstaclesOf(state, context), undefined);
 }
 
 /** Machines that compute for this one, with what they earned lately. */
@@ -96,10 +119,10 @@ function readSeats({ loaded }: CommandContext, { running, status }: LocalState):
   }
 }
 
-/** Undefined for a machine without an owner. */
+/** Undefined for a machine without an owner, and in a lab. */
 async function readEarned(context: CommandContext): Promise<Earned | undefined> {
   const { loaded, signal } = context;
-  if (!hasOperator(loaded)) return undefined;
+  if (labOf(loaded) !== undefined) return undefined;
   const operator = await operatorAddress(loaded);
   return reading(context, async (client) => {
     const owner = (await getOwnerOf(client, { operator, signal })) ?? readProgress(loaded.stateDir).owner;

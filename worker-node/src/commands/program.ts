@@ -1,10 +1,13 @@
 import { type Actions, actions, addExamples, collect, commandLine, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
+import { loadDespiteMistakes } from "../config/load.ts";
 import { MAX_REPORT_DAYS } from "../store/retention.ts";
 import { VERSION } from "../version.ts";
 import { addGlobalOptions, bareContextOf, type CommandContext, contextOf } from "./context.ts";
 import { EXAMPLES, OVERVIEW } from "./examples.ts";
 import { addInstallation } from "./installation.ts";
+
+const STAYS_ON = "state that this machine stays on; a personal computer without a defender gets no stake otherwise";
 
 const stakes = () => import("./stake.ts");
 const runs = () => import("./start.ts");
@@ -24,6 +27,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
   addGlobalOptions(program);
 
   const act = actions((command) => contextOf(command, signal), exit);
+  const actDespiteMistakes = actions((command) => contextOf(command, signal, loadDespiteMistakes), exit);
 
   program.commandsGroup("Setup:");
   withCosts(program.command("simulate"))
@@ -35,6 +39,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--owner <address>", "owner of the stake that the operator will use")
     .option("--amount <con>", "stake to propose in the owner's command; default: what `simulate` recommends")
     .option("--valid-days <n>", "days until the operator's signed consent expires", whole(1, MAX_REPORT_DAYS), 7)
+    .option("--stays-on", `with --owner: ${STAYS_ON}`)
     .action(act(async () => (await import("./init.ts")).initCommand));
   addStake(program.command("stake").description("manage stake, operators and unbonding as the owner"), act);
   addContainers(
@@ -48,10 +53,10 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--gpu", "also run a container on each GPU")
     .action(act(async () => (await import("./doctor.ts")).doctorCommand));
   withCosts(program.command("page"))
-    .description("serve the local setup page: stake, start, pause and stop the worker, and see its earnings")
+    .description("serve the local page: set up, schedule, pause and stop the worker, and see its tasks and earnings")
     .option("--open", "open the page in the browser; if it is already being served, open it and exit")
     .option("--port <n>", "port to listen on", whole(0, 65_535), 8559)
-    .action(act(async () => (await import("./page.ts")).pageCommand));
+    .action(actDespiteMistakes(async () => (await import("./page.ts")).pageCommand));
 
   program.commandsGroup("Run:");
   program
@@ -222,6 +227,7 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
       "amount for quorum, container and private jobs; the rest is for optimistic jobs (default: half of a given stake, else as recommended)",
     )
     .option("--gas <con>", GAS)
+    .option("--stays-on", STAYS_ON)
     .action(act(async () => (await stakes()).stakeSetup));
   owner(stake.command("move"))
     .description("after a network upgrade: move an operator's stake to the new market, and withdraw old earnings")

@@ -18,6 +18,7 @@ import { readWorkload } from "../simulate/workload.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
 import { type CommandContext, networkOf, reading } from "./context.ts";
+import { offerFleet } from "./home-pc.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
 
 /** What this machine would have earned in the last seven days, and whether to stake. */
@@ -29,6 +30,7 @@ export async function simulateCommand(context: CommandContext): Promise<void> {
     return out.result(value, text);
   }
   const { week, advice, recommendation } = await simulate(context, (week) => askWatts(week, out));
+  offerFleet(context);
   out.result({ ...week, advice, recommendation }, wholeText(week, advice));
 }
 

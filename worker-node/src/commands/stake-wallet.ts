@@ -59,7 +59,11 @@ export async function stakeFromInvitation(context: CommandContext, amount: bigin
     out.note(`${error.message} Each worker needs an invitation of its own, unless it was made with --machines.`);
   });
   const files = stakeWalletOf(loaded);
-  await stakeSetup(asStep(context), formatCon(amount), { ...files, ...(gas !== undefined && { gas }) });
+  await stakeSetup(asStep(context), formatCon(amount), {
+    ...files,
+    isAllowance: true,
+    ...(gas !== undefined && { gas }),
+  });
   out.note(`${owner} has staked ${formatCon(amount)} CON.`);
   out.note(`For \`stake\` commands, add: --wallet ${files.wallet} --wallet-password-file ${files.walletPasswordFile}`);
 }

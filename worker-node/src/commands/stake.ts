@@ -27,6 +27,7 @@ import {
 import { deposit, employ, raiseCap } from "../cli/stake.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, reading } from "./context.ts";
+import { requireStaysOn, type StaysOnOption } from "./home-pc.ts";
 import { operatorAddress, requireOwner, unlockOperator } from "./operator.ts";
 import { asOwner, type OwnerOptions } from "./owner.ts";
 import { divide, type Scope, type ScopedStake, scopedStakeText, scopeNamed, scopesOf } from "./stake-allocation.ts";
@@ -178,16 +179,22 @@ export function stakeWithdraw(context: CommandContext, id: number | string, opti
   });
 }
 
+interface SetupOptions extends OwnerOptions, StaysOnOption, Pick<AuthoriseOptions, "votes" | "gas"> {
+  /** Whether the stake is drawn from an invitation, and so is not the money of the machine's owner. */
+  readonly isAllowance?: boolean;
+}
+
 /** Stake, cap and authorisation in one go, where owner's wallet and operator's key are on one machine. @param given Undefined: as `simulate` recommends. */
 export async function stakeSetup(
   context: CommandContext,
   given: string | undefined,
-  options: OwnerOptions & Pick<AuthoriseOptions, "votes" | "gas">,
+  options: SetupOptions,
 ): Promise<void> {
   const amount = given === undefined ? await recommendedAmount(context) : { all: given };
   return asOwner(context, options, async (acting) => {
     const { client, owner, signal, agree } = acting;
     const units = unitsOf(amount.all);
+    if (!options.isAllowance) await requireStaysOn(context, { owner, staysOn: options.staysOn });
     const signer = await unlockOperator(context.loaded, client.chainId, signal);
     const operator = (await signer.getAddress()) as Hex;
     const parts = divide(units, scopesOf(client.deployment), options.votes ?? amount.votes);

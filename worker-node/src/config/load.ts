@@ -61,10 +61,39 @@ const OTHER_VARIABLES = new Set([
  * @throws WorkerError CONFIG_INVALID naming the source and the key.
  */
 export function loadConfig(sources: ConfigSources = {}): LoadedConfig {
+  return loadWith(readFile(sources), sources);
+}
+
+/** The same, but of an invalid file only its places count: enough to find the worker and to show the mistake. */
+export function loadDespiteMistakes(sources: ConfigSources = {}): LoadedConfig {
+  try {
+    return loadConfig(sources);
+  } catch {
+    const { path, values } = readLeniently(sources);
+    const { state_dir, lock_dir, key }: ConfigInput = values ?? {};
+    return loadWith({ path, values: { state_dir, lock_dir, key: { file: key?.file, signer: key?.signer } } }, sources);
+  }
+}
+
+type ConfigFile = ReturnType<typeof readConfigFile>;
+
+const namedFile = ({ file, env = process.env }: ConfigSources): string | undefined => file ?? env.CONUN_WORKER_CONFIG;
+
+const readFile = (sources: ConfigSources): ConfigFile =>
+  readConfigFile(namedFile(sources), defaultPaths(sources.env).config, workerError);
+
+/** The file's values without a check; none if it is not TOML. */
+export function readLeniently(sources: ConfigSources): ConfigFile {
+  try {
+    return readFile(sources);
+  } catch {
+    return { path: resolve(namedFile(sources) ?? defaultPaths(sources.env).config), values: undefined };
+  }
+}
+
+function loadWith({ path, values: fromFile }: ConfigFile, sources: ConfigSources): LoadedConfig {
   const env = sources.env ?? process.env;
   const paths = defaultPaths(env);
-  const named = sources.file ?? env.CONUN_WORKER_CONFIG;
-  const { path, values: fromFile } = readConfigFile(named, paths.config, workerError);
   parseConfig((fromFile ?? {}) as ConfigInput, path);
   const common = { "key.password_file": env.CONUN_PASSWORD_FILE || undefined };
   const merged = overlay(fromFile ?? {}, readVariables(CONFIG_KEYS, env), common, sources.flags ?? {});

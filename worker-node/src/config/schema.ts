@@ -4,7 +4,7 @@ import { con } from "@conun/sdk";
 import { usableMemory } from "@conun/sdk/internal/node";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
-import { parseHours } from "../idle/hours.ts";
+import { parseHours, splitHours } from "../idle/hours.ts";
 import { mountsProblem } from "./mounts.ts";
 
 const MIB = 2 ** 20;
@@ -35,9 +35,8 @@ const money = z
     return { amount: Number(amount), currency };
   });
 const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((value) => value === "true")]);
-/** In a variable, commas after a time separate entries; others stand between days. */
 const hours = z.preprocess(
-  (value) => (typeof value === "string" ? value.split(/(?<=\d)\s*[,;]\s*/).filter(Boolean) : value),
+  (value) => (typeof value === "string" ? splitHours(value) : value),
   z.array(
     z.string().transform((text, context) => {
       const parsed = parseHours(text);

@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { replace } from "../services/status/status-file.ts";
+import { TaskTally } from "../services/status/task-tally.ts";
 import { isLocked, type Lock, lockOperator } from "../store/lock.ts";
 
 /** What a running seat lets other commands of its machine know. */
@@ -10,30 +11,54 @@ export interface SeatState {
   readonly state: string;
   /** The same for translations: `computes`, `no-hub`, `wrong-code`, or the reason for which it stands still. */
   readonly code?: string | undefined;
+  /** Tasks that it runs now, and that it can run at a time. */
+  readonly cores?: { readonly running: number; readonly limit: number } | undefined;
 }
 
 const FILE = "seat.json";
+/** Tasks can be too short for a write after each. */
+const SAVE_MS = 1_000;
 
 /** Says in the state directory that this machine is a seat, for as long as the process lives. */
 export class SeatNote {
   readonly #stateDir: string;
-  readonly #hub: string;
   readonly #lock: Lock | undefined;
+  readonly #tally: TaskTally;
+  #said: SeatState;
+  #saving: NodeJS.Timeout | undefined;
 
   constructor(stateDir: string, hub: string) {
     this.#stateDir = stateDir;
-    this.#hub = hub;
+    this.#tally = new TaskTally(stateDir);
+    this.#said = { hub, state: "It is looking for its coordinator." };
     this.#lock = attempt(() => lockOperator(stateDir, "seat"));
-    this.tell("It is looking for its coordinator.");
+    this.#save();
   }
 
   tell(state: string, code?: string): void {
+    this.#said = { ...this.#said, state, code };
+    this.#save();
+  }
+
+  uses(cores: SeatState["cores"]): void {
+    this.#said = { ...this.#said, cores };
+    this.#saving ??= setTimeout(() => this.#save(), SAVE_MS).unref();
+  }
+
+  finishedTask(): void {
+    this.#tally.add();
+  }
+
+  #save(): void {
+    clearTimeout(this.#saving);
+    this.#saving = undefined;
     if (this.#lock === undefined) return;
-    const said: SeatState = { hub: this.#hub, state, code };
-    attempt(() => replace(this.#stateDir, FILE, JSON.stringify(said), 0o600));
+    attempt(() => replace(this.#stateDir, FILE, JSON.stringify(this.#said), 0o600));
+    attempt(() => this.#tally.save());
   }
 
   end(): void {
+    this.#save();
     if (this.#lock === undefined) return;
     attempt(() => rmSync(join(this.#stateDir, FILE), { force: true }));
     this.#lock.release();

@@ -10,6 +10,7 @@ import type { Hold } from "../idle/rules.ts";
 import { type Execute, poolExecute } from "../runtime/execute.ts";
 import type { Power } from "../sleep/power.ts";
 import type { HubSays, SeatPolicy, SeatSays } from "./messages.ts";
+import type { SeatNote } from "./seat-note.ts";
 import { SeatSleep } from "./seat-sleep.ts";
 import { unseenTodo } from "./unseen.ts";
 
@@ -25,6 +26,8 @@ export interface Surroundings {
   readonly power?: Power;
   /** Hears whether it accepts tasks, and what holds it back. */
   readonly onState?: (text: string, code: string) => void;
+  /** Hears how many tasks run, and of each finished one. */
+  readonly progress?: Pick<SeatNote, "finishedTask" | "uses">;
   /** Makes what runs programs; processes of their own if left out. */
   readonly openPool?: (options: PoolOptions) => SeatPool;
 }
@@ -117,6 +120,12 @@ export class SeatTasks {
     await Promise.all([pool.start(), gate.start()]);
     this.#sleep.start();
     this.#tell();
+    this.#tellCores();
+  }
+
+  #tellCores(): void {
+    const limit = this.#queue.concurrency;
+    this.#parts.progress?.uses({ running: Math.min(this.#running.size, limit), limit });
   }
 
   #tell(): void {
@@ -159,6 +168,7 @@ export class SeatTasks {
   take(asked: Asked, input: Uint8Array): Promise<void> {
     const running = new AbortController();
     this.#running.set(asked.task, running);
+    this.#tellCores();
     return this.#queue.add(() => this.#run(asked, input, running));
   }
 
@@ -180,10 +190,12 @@ export class SeatTasks {
       const { kind, code, output, steps: taken } = await this.#execute(asked, running.signal);
       const spent = ((this.#gate?.workingMs() ?? 0) - began) / 1000;
       say({ type: "result", task, kind, code, steps: `${taken}`, seconds: Math.max(0, spent) }, output);
+      this.#parts.progress?.finishedTask();
     } catch (error) {
       if (!running.signal.aborted) say({ type: "failure", task, message: describeError(error).message });
     } finally {
       this.#running.delete(task);
+      this.#tellCores();
     }
   }
 }

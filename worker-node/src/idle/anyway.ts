@@ -4,7 +4,7 @@ import { writeWhole } from "../store/whole-file.ts";
 
 const FILE = "anyway.json";
 
-/** Lets a machine in `auto` compute while it is used. @param until Unix milliseconds; undefined ends it. */
+/** Lets a machine compute outside its hours and while it is used. @param until Unix milliseconds; undefined ends it. */
 export async function setAnyway(stateDir: string, until: number | undefined): Promise<void> {
   if (until === undefined) rmSync(join(stateDir, FILE), { force: true });
   else await writeWhole(join(stateDir, FILE), Buffer.from(JSON.stringify({ until })));

@@ -4,7 +4,7 @@ import { WINDOWS_SUSPENDER } from "../windows/processes.ts";
 import { anywayUntil } from "./anyway.ts";
 import { type Pause, readPause } from "./pause.ts";
 import type { Machine } from "./reading.ts";
-import { type Hold, type HoldReason, judgeMachine, judgeTimes, type RunRules } from "./rules.ts";
+import { type Hold, type HoldReason, hasSchedule, judgeMachine, judgeTimes, type RunRules } from "./rules.ts";
 
 /** What runs tasks, and can stand still. */
 export interface Runner {
@@ -133,9 +133,9 @@ export class RunGate implements Standstill {
     if (pause !== undefined) return pausedHold(pause);
     const order = this.#options.ordered?.();
     if (order !== undefined) return order;
+    if (hasSchedule(rules) && anywayUntil(stateDir, now) !== undefined) return undefined;
     const byTime = judgeTimes(rules, now);
     if (byTime !== undefined || rules.mode !== "auto") return byTime;
-    if (anywayUntil(stateDir, now) !== undefined) return undefined;
     this.#machine ??= machine();
     const reading = await this.#machine.read(runner.pids, runner.cpuSeconds);
     // A reading that was under way at the end may have connected anew.

@@ -64,3 +64,6 @@ export function nextWithin(hours: readonly Hours[], now: number): number | undef
   }
   return undefined;
 }
+
+/** The entries in one line of text. A comma or semicolon after a time ends an entry; other commas stand between days. */
+export const splitHours = (text: string): string[] => text.split(/(?<=\d)\s*[,;]\s*/).filter(Boolean);

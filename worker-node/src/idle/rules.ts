@@ -22,6 +22,10 @@ export function rulesOf(run: Config["run"]): RunRules {
   };
 }
 
+/** Whether the machine computes at some times and not at others. Its owner can override that for a while. */
+export const hasSchedule = ({ mode, hours }: { readonly mode: string; readonly hours: readonly Hours[] }): boolean =>
+  mode === "auto" || (mode === "always" && hours.length > 0);
+
 export const HOLD_REASONS = [
   ...(["paused", "never", "hours", "unknown", "in-use"] as const),
   ...(["full-screen", "battery", "other-load", "hot", "no-seat", "wrong"] as const),
@@ -49,7 +53,7 @@ export function judgeTimes({ mode, hours }: RunRules, now: number): Hold | undef
   }
   if (isWithin(hours, new Date(now))) return undefined;
   const until = nextWithin(hours, now);
-  const text = `run.hours allows no work before ${until === undefined ? "they are changed" : weekTime(new Date(until))}`;
+  const text = `Its schedule allows no work before ${until === undefined ? "it is changed" : weekTime(new Date(until))}`;
   return { reason: "hours", text, todo: "Change run.hours.", until };
 }
 

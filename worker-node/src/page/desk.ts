@@ -10,9 +10,10 @@ import { Access } from "./access.ts";
 import { ACTS, type Act } from "./acts/acts.ts";
 import type { OwnerSide } from "./owner-routes.ts";
 import type { Failure, Outcome, OwnerView, Step } from "./owner-view.ts";
+import { leftFleetsOf } from "./public-node.ts";
 import type { ActName, OwnerRequest } from "./requests.ts";
 import { readStanding } from "./standing.ts";
-import { type Heard, stepOf } from "./step.ts";
+import { type Heard, mistakeStep, stepOf } from "./step.ts";
 
 /** How long what the chain said is good for: while somebody waits for money, and later. */
 const GOOD_MS = { settingUp: 2_000, running: 8_000 } as const;
@@ -37,16 +38,22 @@ export class Desk implements OwnerSide {
 
   /** With the configuration as it is now. While that is invalid, it has the last valid one, and the view has the error. */
   get context(): CommandContext {
-    try {
-      return this.#current();
-    } catch {
-      return this.#given;
-    }
+    this.#reload();
+    return this.#given;
   }
 
-  #current(): CommandContext {
-    this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded) };
-    return this.#given;
+  /** What is wrong with the configuration; undefined while it is valid. */
+  get mistake(): string | undefined {
+    return this.#reload();
+  }
+
+  #reload(): string | undefined {
+    try {
+      this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded) };
+      return undefined;
+    } catch (error) {
+      return describeError(error).message;
+    }
   }
 
   async view(): Promise<OwnerView> {
@@ -55,7 +62,9 @@ export class Desk implements OwnerSide {
       const step = await this.#stepNow(CHAIN_MS.view);
       if (this.#doing === undefined || this.#step === undefined) this.#step = step;
     }
-    return { step: this.#step, doing: this.#doing, failure: this.#failure };
+    const step = this.#step;
+    const leftFleets = await leftFleetsOf(this.#given.loaded, step.name === "seat" ? step.hub : undefined);
+    return { step, leftFleets, doing: this.#doing, failure: this.#failure };
   }
 
   act(request: OwnerRequest): Promise<Outcome> | undefined {
@@ -80,9 +89,9 @@ export class Desk implements OwnerSide {
     }
     this.#step = step;
     try {
-      const file = await run(this.#acting(), request);
+      const more = await run(step.name === "mistake" ? this.context : this.#acting(), request);
       if (request.act === "begin") this.#followConfiguredNetwork();
-      return { done: true, ...(file ? { file } : {}) };
+      return { done: true, ...more };
     } finally {
       // A machine may have joined although its start has failed.
       if (request.act === "join" && hasOperator(this.#given.loaded)) this.#followConfiguredNetwork();
@@ -97,7 +106,7 @@ export class Desk implements OwnerSide {
 
   /** Commands run with it ask nothing at the terminal behind the page: the owner has agreed, and passwords are given. */
   #acting(): CommandContext {
-    const { loaded, out, signal } = this.#current();
+    const { loaded, out, signal } = this.context;
     const { signer, password_file: file = passwordBeside(loaded) } = loaded.config.key;
     const quiet: Output = { ...out, live: false, note: () => undefined, result: () => undefined };
     return {
@@ -110,6 +119,8 @@ export class Desk implements OwnerSide {
 
   async #stepNow(patienceMs: number): Promise<Step> {
     try {
+      const { mistake } = this;
+      if (mistake !== undefined) return await mistakeStep(this.context, mistake);
       const context = this.#acting();
       return await stepOf(context, () => this.#hear(context, patienceMs));
     } catch (error) {

@@ -1,5 +1,7 @@
 import type { Obstacle } from "../services/status/obstacles.ts";
 import type { Shortfall } from "../services/status/profit.ts";
+import type { TaskCounts } from "../services/status/task-tally.ts";
+import type { NodeAccount } from "./owner-view.ts";
 
 /** What was earned in some time, in CON, after the costs that are known. */
 export interface Earned {
@@ -19,13 +21,17 @@ export interface Earned {
 /** A machine as the page shows it. */
 export interface MachineReport {
   readonly name: string;
-  readonly state: "off" | "silent" | "stopping" | "watching" | "working" | "idle";
+  readonly state: "off" | "silent" | "stopping" | "watching" | "working" | "paused" | "idle";
   readonly cores: { readonly running: number; readonly limit: number } | undefined;
+  /** Undefined on a machine that has never been set up. */
+  readonly tasks?: TaskCounts | undefined;
   readonly reasons: readonly Obstacle[];
   /** While no job pays its costs: what an hour of a core has to bring, and what the best one does. */
   readonly waits?: Pick<Shortfall, "currency" | "needsPerHour" | "paysPerHour"> | undefined;
   /** Undefined where nobody can tell: no owner, or no chain. */
   readonly earned: Earned | undefined;
+  /** What a node of a public fleet has earned. */
+  readonly account?: NodeAccount | undefined;
 }
 
 /** A machine that computes for this one. */

@@ -2,6 +2,7 @@
 import type { PriceKind } from "../commands/price-questions.ts";
 import type { Exposure } from "../strategy/exposure.ts";
 import type { ActName } from "./requests.ts";
+import type { SettingsForm } from "./settings-form.ts";
 
 /** What the last week says of staking: it would have paid, there was no work for this machine, or it would have cost. */
 export type Verdict = "pays" | "no-work" | "costs";
@@ -68,8 +69,12 @@ export interface RunStep {
   readonly paused: boolean;
   /** Whether it takes no new work, so that the machine can be switched off. */
   readonly finishing?: boolean | undefined;
-  /** Whether it rests while somebody uses the machine, and until when it computes all the same. */
+  /** Set if it has a schedule: whether that holds it back now, and until when it computes all the same. */
   readonly rests: { readonly isNow: boolean; readonly anywayUntil: number | undefined } | undefined;
+  /** Undefined while they cannot be changed. */
+  readonly settings: SettingsForm | undefined;
+  /** The names of the jobs that it is working on. */
+  readonly jobs: readonly string[];
   /** If it stops now, or since it has. */
   readonly atRisk: AtRisk | undefined;
   /** Results that wait for their pay. */
@@ -111,18 +116,48 @@ export interface SeatStep {
   readonly state: { readonly code: string; readonly text: string } | undefined;
   /** Set if the coordinator is a public one. */
   readonly publicNode?: PublicNode | undefined;
+  /** Undefined in a private fleet, whose coordinator sets them. */
+  readonly settings: SettingsForm | undefined;
+}
+
+/** The configuration is invalid. */
+export interface MistakeStep {
+  readonly name: "mistake";
+  /** Names the file and the key or line. */
+  readonly problem: string;
+  /** Set if the worker is off although results depend on it. */
+  readonly atRisk: AtRisk | undefined;
+  /** Undefined if the file is not TOML. */
+  readonly settings: SettingsForm | undefined;
 }
 
 /** A node of a public fleet, which is paid at a key of its own. */
 export interface PublicNode {
+  /** Its coordinator. */
+  readonly url: string;
   /** Undefined if its key cannot be read. */
   readonly address: string | undefined;
   /** Holds the key. */
   readonly keyFolder: string;
-  /** Set if it waits until nobody uses the machine, with the time until which it computes all the same. */
+  /** Set if it has a schedule, with the time until which it computes all the same. */
   readonly rests: { readonly anywayUntil: number | undefined } | undefined;
   /** Undefined until the coordinator has sent its first statement. */
   readonly account: NodeAccount | undefined;
+}
+
+/** What this machine would have had of a public fleet in the last hour. */
+export interface ExpectedPay {
+  readonly hourlyCon: number;
+  readonly busyPercent: number;
+}
+
+/** What the owner reads before joining a public fleet. An estimate is undefined if the fleet has had no such nodes. */
+export interface FleetTerms extends Pick<NodeAccount, "sharePercent" | "holdBackPercent" | "holdBackDays"> {
+  readonly url: string;
+  /** Until a new node's first task, while the fleet has work. */
+  readonly waitSeconds: number | undefined;
+  readonly firstDay: ExpectedPay | undefined;
+  readonly later: ExpectedPay | undefined;
 }
 
 /** A public coordinator's terms, and its last statement. */
@@ -155,6 +190,7 @@ export type Step =
       readonly offer: Offer;
       readonly commands: readonly string[];
     }
+  | MistakeStep
   | RunStep
   | SeatStep;
 
@@ -176,6 +212,8 @@ export interface Failure {
 
 export interface OwnerView {
   readonly step: Step;
+  /** Public fleets that this machine no longer works for. */
+  readonly leftFleets: readonly PublicNode[];
   /** What is being done, whichever tab has asked for it. */
   readonly doing: ActName | undefined;
   /** Why the last thing that was asked for was not done. */
@@ -187,4 +225,6 @@ export interface Outcome {
   readonly done: boolean;
   /** Something to save. */
   readonly file?: { readonly name: string; readonly text: string };
+  /** Set instead of joining a public fleet, until the owner accepts them. */
+  readonly terms?: FleetTerms;
 }

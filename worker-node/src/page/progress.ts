@@ -19,6 +19,8 @@ export interface Plan {
 export interface Progress {
   /** The first question is asked once more. */
   readonly beginsAgain?: boolean | undefined;
+  /** Whether the owner has stated that this machine stays on. */
+  readonly staysOn?: boolean | undefined;
   /** A page that gives away the network's CON. */
   readonly faucet?: string | undefined;
   /** The web app by whose address the network was named. */

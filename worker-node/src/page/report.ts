@@ -4,7 +4,9 @@ import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";
 import type { SeatReport } from "../fleet/report.ts";
+import type { SeatState } from "../fleet/seat-note.ts";
 import { OWN } from "../fleet/status.ts";
+import { HOLD_REASONS } from "../idle/rules.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";
 import { cannotTell } from "../services/status/profit.ts";
 import type { Prices } from "../simulate/costs.ts";
@@ -46,8 +48,16 @@ export function reportOf(
 function stateOf(status: LocalState["status"]): MachineReport["state"] {
   if (status?.state === "draining") return "stopping";
   if (status?.works === false) return "watching";
-  const holds = status?.run?.hold !== undefined;
-  return !holds && (status?.cores.running ?? 0) > 0 ? "working" : "idle";
+  if (status?.run?.hold !== undefined) return "paused";
+  return (status?.cores.running ?? 0) > 0 ? "working" : "idle";
+}
+
+/** A running node of a fleet as the page shows it. */
+export function nodeReportOf({ state, code = "seeks-hub", cores }: SeatState): MachineReport {
+  const node = { name: hostname(), earned: undefined };
+  if (code === "computes") return { ...node, state: cores?.running ? "working" : "idle", cores, reasons: [] };
+  const isHeld = HOLD_REASONS.some((reason) => reason === code);
+  return { ...node, state: isHeld ? "paused" : "idle", cores: undefined, reasons: [{ code, what: state, todo: "" }] };
 }
 
 /** Machines of a fleet as the page shows them. @param days From the first to today, as in the books. */

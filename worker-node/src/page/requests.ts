@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { SETTING_KEYS } from "./settings-form.ts";
 
 const password = z.string().min(1).max(1024);
 const line = z.string().trim().min(1).max(2048);
@@ -8,6 +9,7 @@ const plain = <Name extends string>(name: Name) => z.strictObject({ act: z.liter
 export const ownerRequest = z.discriminatedUnion("act", [
   plain("begin").extend({ role: z.enum(["machine", "cafe"]), network: line }),
   plain("back"),
+  plain("staysOn"),
   plain("prices").extend({ answers: z.partialRecord(z.enum(["con", "coin", "kwh"]), line) }),
   plain("unlock").extend({ password }),
   plain("newWallet").extend({ password }),
@@ -27,11 +29,12 @@ export const ownerRequest = z.discriminatedUnion("act", [
   plain("finish"),
   plain("resume"),
   plain("computeNow").extend({ on: z.boolean() }),
+  plain("settings").extend({ changes: z.partialRecord(z.enum(SETTING_KEYS), z.string().max(1024)) }),
   plain("practise"),
   plain("newCode"),
   plain("listenAt").extend({ host: line }),
   plain("admit").extend({ seat: line }),
-  plain("join").extend({ line, withMachine: z.boolean() }),
+  plain("join").extend({ line, withMachine: z.boolean(), acceptsTerms: z.boolean().optional() }),
   plain("leave"),
 ]);
 

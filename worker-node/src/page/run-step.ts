@@ -8,6 +8,7 @@ import { readJoinCode } from "../fleet/join-code.ts";
 import { anywayUntil } from "../idle/anyway.ts";
 import { intentSince } from "../idle/intent.ts";
 import { readPause } from "../idle/pause.ts";
+import { hasSchedule } from "../idle/rules.ts";
 import { ownService } from "../installation/service/own-service.ts";
 import { isNear } from "../phones/address.ts";
 import { atRisk } from "../services/status/left-open.ts";
@@ -15,8 +16,9 @@ import { exposureOf, mapExposure } from "../strategy/exposure.ts";
 import { hubAddresses } from "./acts/run.ts";
 import { labOf } from "./lab.ts";
 import { gasToGive } from "./needs.ts";
-import type { Cafe, Funds, HubAddress, RunStep } from "./owner-view.ts";
+import type { AtRisk, Cafe, Funds, HubAddress, RunStep } from "./owner-view.ts";
 import type { Progress } from "./progress.ts";
+import { settingsFormOf } from "./settings.ts";
 import type { Holdings, Standing } from "./standing.ts";
 
 /** A machine that was set up. @param standing Undefined while the chain cannot be read. */
@@ -38,28 +40,34 @@ export function runStep(
   const live = running ? status : undefined;
   const isIdle =
     live?.state === "working" && live.run?.hold === undefined && live.commitments.length + live.cores.running === 0;
-  const open = status && atRisk(status);
   // A hub stands still only when all its seats do.
   const isHeld = (live?.fleet?.own ?? live?.run)?.hold !== undefined;
   const until = anywayUntil(stateDir, now);
+  const finishing = live && intentSince(stateDir, "finish") >= live.startedAt;
   return {
     ...{ name: "run", running, isLocal, isNew, app, withMachine: ownService(loaded) !== undefined },
     hasRun: (status?.updatedAt ?? 0) > stakedAt,
     mayChange: !running && (isLocal || isEmpty),
     paused: readPause(stateDir, now) !== undefined,
-    finishing: live && intentSince(stateDir, "finish") >= live.startedAt,
-    rests: config.run.mode === "auto" ? { isNow: isHeld, anywayUntil: until && until / 1000 } : undefined,
-    atRisk: open && {
-      con: toNumber(open.bonds || fromUnits(BigInt(status?.account.reservedUnits ?? 0))),
-      backBy: open.due,
-      safeAt: open.safeAt,
-    },
+    finishing,
+    rests: hasSchedule(config.run) ? { isNow: isHeld, anywayUntil: until && until / 1000 } : undefined,
+    // A restart would make it take work again.
+    settings: finishing ? undefined : settingsFormOf(loaded),
+    jobs: (live?.jobsInHand ?? []).map(({ jobId, name }) => name ?? jobId.slice(0, 10)),
+    atRisk: atRiskOf(status),
     unpaid: live?.commitments.length ?? 0,
     wantsPractice: standing?.isLocal === true && isNew && isIdle && (holdings?.allocated ?? 0n) > 0n,
     funds: standing && holdings && fundsOf(loaded, standing, holdings),
     cafe: config.fleet.enabled || live?.fleet ? cafeOf(live?.fleet?.joinCode, config.fleet.host) : undefined,
     lab: labOf(loaded),
   };
+}
+
+export function atRiskOf(status: LocalState["status"]): AtRisk | undefined {
+  const open = status && atRisk(status);
+  if (open === undefined) return undefined;
+  const bonds = open.bonds || fromUnits(BigInt(status?.account.reservedUnits ?? 0));
+  return { con: toNumber(bonds), backBy: open.due, safeAt: open.safeAt };
 }
 
 /** @param addresses Those that the owner can choose from. */

@@ -2,18 +2,20 @@ import { existsSync } from "node:fs";
 import { toNumber } from "@conun/cli-kit";
 import { con, formatCon } from "@conun/sdk";
 import type { CommandContext } from "../commands/context.ts";
+import { modeOf } from "../commands/join-public.ts";
 import { hasOperator } from "../commands/operator.ts";
 import { localState } from "../commands/status.ts";
-import type { LoadedConfig } from "../config/load.ts";
+import { type LoadedConfig, readLeniently } from "../config/load.ts";
 import { exposureOf, mapExposure } from "../strategy/exposure.ts";
 import { pricesStep } from "./acts/prices.ts";
 import { suggestedNetwork } from "./find-network.ts";
 import { labOf } from "./lab.ts";
 import { gasToGive, lacking } from "./needs.ts";
-import type { Failure, Offer, Step } from "./owner-view.ts";
+import type { Failure, MistakeStep, Offer, Step } from "./owner-view.ts";
 import { type Plan, readProgress } from "./progress.ts";
-import { runStep } from "./run-step.ts";
+import { atRiskOf, runStep } from "./run-step.ts";
 import { seatStep } from "./seat-step.ts";
+import { settingsFormOf } from "./settings.ts";
 import { type Holdings, type Standing, walletHere } from "./standing.ts";
 
 /** What the chain said last, or why it said nothing; neither while it is asked for the first time. */
@@ -62,6 +64,19 @@ export async function stepOf(context: CommandContext, hear: () => Promise<Heard>
   const told = (wei: bigint) => (wei === 0n ? undefined : formatCon(wei));
   const wanted = { to: holdings.owner, con: told(lacks.con), coins: told(lacks.coins) };
   return { name: "money", offer, wanted, faucet: standing.isLocal ? "local" : progress.faucet };
+}
+
+/** The configuration is invalid. Where the file is still TOML, the schedule and limits can be corrected on the page. */
+export async function mistakeStep(context: CommandContext, problem: string): Promise<MistakeStep> {
+  const { loaded } = context;
+  const { running, status } = await localState(context);
+  const mode = hasOperator(loaded) ? undefined : modeOf(loaded, {});
+  return {
+    name: "mistake",
+    problem,
+    atRisk: running ? undefined : atRiskOf(status),
+    settings: readLeniently(loaded.sources).values && settingsFormOf(loaded, mode),
+  };
 }
 
 function keepsPassword({ config: { key } }: LoadedConfig): boolean {

@@ -13,6 +13,7 @@ import { rulesOf } from "../idle/rules.ts";
 import type { Counts } from "../monitor/counts.ts";
 import { MeteredComputer } from "../monitor/metered-computer.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
+import { TaskTally } from "../services/status/task-tally.ts";
 import type { Keeper } from "../store/keeper.ts";
 import type { Notes } from "../store/notes.ts";
 import type { Policy } from "../strategy/policy.ts";
@@ -122,7 +123,8 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   const isClosed = (): boolean => directory().isClosed;
   const publicFleet =
     publicBooks && scheduler && openPublicFleet(publicBooks, { computer: tested, isClosed, log, scheduler, signal });
-  const computer = new MeteredComputer({ counts, computer: tested });
+  const tally = new TaskTally(dataDir);
+  const computer = new MeteredComputer({ counts, tally, computer: tested });
   const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {
     computer,
@@ -137,6 +139,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     replay,
     scheduler,
     soundness,
+    tally,
     traces,
   };
 }

@@ -12,6 +12,26 @@ describe("a configuration that a program changes", () => {
     );
   });
 
+  it("keeps them beside a header, in a list over several lines, after dotted keys, and with Windows line ends", () => {
+    const night = { "run.hours": ["22:00-07:00"] };
+    const cases = [
+      ["[run]  # mine\n# end\n", '[run]  # mine\nhours = [ "22:00-07:00" ]\n# end\n'],
+      [
+        '[run]\nhours = [\n "sat 00:00-24:00", # it\'s [mine]\n] # end\n',
+        '[run]\nhours = [ # it\'s [mine]\n "22:00-07:00" ] # end\n',
+      ],
+      ["# hours = []\nrun.hours = [] # 'mine'\n", "# hours = []\nrun.hours = [ \"22:00-07:00\" ] # 'mine'\n"],
+      ["[run]\r\n# mine\r\n", '[run]\r\nhours = [ "22:00-07:00" ]\r\n# mine\r\n'],
+      ['run = { mode = "auto" } # mine\n', '# mine\n[run]\nmode = "auto"\nhours = [ "22:00-07:00" ]\n'],
+    ];
+    for (const [before, after] of cases) expect(withSettings(before, night)).to.equal(after);
+  });
+
+  it("changes the key of the right section, and corrects a value that is invalid", () => {
+    const before = '[watch]\ncores = 1 # a\n[work]\ncores = "many" # b\n';
+    expect(withSettings(before, { "work.cores": 2 })).to.equal("[watch]\ncores = 1 # a\n[work]\ncores = 2 # b\n");
+  });
+
   it("says the right values however it was laid out", () => {
     const changed = withSettings('run = { mode = "auto", idle_minutes = 5 }\n', { "run.mode": "never" });
     expect(structuredClone(parse(changed))).to.deep.equal({ run: { mode: "never", idle_minutes: 5 } });

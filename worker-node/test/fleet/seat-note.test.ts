@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { readSeatNote, SeatNote } from "../../src/fleet/seat-note.ts";
+import { readTaskCounts } from "../../src/services/status/task-tally.ts";
 
 describe("what a seat leaves for other commands", () => {
   let folder: string;
@@ -21,6 +22,21 @@ describe("what a seat leaves for other commands", () => {
     note.end();
     expect(readSeatNote(folder)).to.equal(undefined);
     expect(existsSync(join(folder, "seat.json"))).to.equal(false);
+  });
+
+  it("counts finished tasks across runs, and begins each day at none", () => {
+    const run = () => {
+      const note = new SeatNote(folder, "hub.local");
+      note.finishedTask();
+      note.end();
+      return readTaskCounts(folder);
+    };
+    writeFileSync(join(folder, "tasks.json"), JSON.stringify({ day: "Fri Jan 01 2021", today: 5, total: 7 }));
+    expect([readTaskCounts(folder), run(), run()]).to.deep.equal([
+      { today: 0, total: 7 },
+      { today: 1, total: 8 },
+      { today: 2, total: 9 },
+    ]);
   });
 
   it("is left out where nothing can be written", () => {

@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { parseConfig } from "../../src/config/load.ts";
+import { setAnyway } from "../../src/idle/anyway.ts";
 import { RunGate } from "../../src/idle/gate.ts";
+import { weekTime } from "../../src/idle/hours.ts";
 import { endPause, setPause } from "../../src/idle/pause.ts";
 import type { Reading } from "../../src/idle/reading.ts";
 import { rulesOf } from "../../src/idle/rules.ts";
@@ -65,6 +67,23 @@ describe("idle: gate", () => {
     await clock.advance(1500);
     expect(gate.hold?.reason).to.equal("other-load");
   });
+
+  for (const mode of ["auto", "always"]) {
+    it(`computes outside its hours while its owner overrides them, but not during a pause (${mode})`, async () => {
+      const day = weekTime(new Date(Date.now() + 3 * 86_400_000)).slice(0, 3);
+      reading = { ...CALM, inputIdle: 0 };
+      await open({ mode, hours: [`${day} 01:00-02:00`] });
+      await holds("hours");
+      await setAnyway(stateDir, Date.now() + 8000);
+      await holds(undefined);
+      await setPause(stateDir, {});
+      await holds("paused");
+      endPause(stateDir, Date.now());
+      await holds(undefined);
+      await clock.advance(8000);
+      await holds("hours");
+    });
+  }
 
   it("a pause holds in every mode, until it ends or is ended", async () => {
     await open({});

@@ -38,6 +38,7 @@ export const NO_ACT: Partial<Record<WorkerErrorCode, string>> = {
   USAGE: "It asks to read the help.",
   WRITE_FAILED: "It concerns the output of a command, and the worker goes on.",
   JOIN_CODE_WRONG: "A code is copied to a seat, which has neither key nor journal.",
+  MAY_BE_SWITCHED_OFF: "It concerns only a machine that has no stake yet.",
   SEAT_NOT_OUT: LOOK,
   OWNER_BUSY: "It asks to wait; the worker goes on meanwhile.",
   STEP_PAST: LOOK,

@@ -44,7 +44,7 @@ describe("the owner's side of a machine's page", () => {
   before(async () => {
     page = await servePage(0, async () => ({ machines: [], seats: [] }), {
       access: new Access(folder),
-      view: async () => ({ step: { name: "plan" }, doing: undefined, failure: undefined }),
+      view: async () => ({ step: { name: "plan" }, leftFleets: [], doing: undefined, failure: undefined }),
       act: (asked) => (isBusy ? undefined : Promise.resolve({ done: done.push(asked) > 0 })),
     });
     secret = JSON.parse((await enter(await newTicket(folder))).body).secret;
@@ -124,6 +124,7 @@ describe("the owner's side of a machine's page", () => {
     expect(await statusOf({}, PAUSE.padEnd(MAX_BODY_BYTES + 1))).to.equal(413);
     expect(await statusOf({ "transfer-encoding": "chunked" })).to.equal(413);
     const wrong = ["{", "null", '{"act":"constructor"}', '{"act":"stake"}', '{"act":"pause","wallet":"other.json"}'];
+    wrong.push('{"act":"settings","changes":{"alerts.command":"sh"}}');
     for (const body of wrong) expect(await statusOf({}, body), body).to.equal(400);
     expect(done).to.deep.equal([]);
     expect(await statusOf({}, PAUSE.padEnd(MAX_BODY_BYTES))).to.equal(200);

@@ -8,7 +8,7 @@ import { loadConfig } from "../../src/config/load.ts";
 import { joinLine, newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
 import { saveNodeRecord } from "../../src/fleet/public/node-record.ts";
 import { urlIn } from "../../src/page/pasted.ts";
-import { publicNodeOf } from "../../src/page/public-node.ts";
+import { fleetTermsOf, publicNodeOf } from "../../src/page/public-node.ts";
 import { NO_EARNINGS, termsAt } from "../lib/public-nodes.ts";
 
 describe("what is pasted into the page", () => {
@@ -43,6 +43,15 @@ describe("what is pasted into the page", () => {
 });
 
 describe("a public node on the page", () => {
+  it("is told the expected wait, and the pay for all its cores", () => {
+    const outlook = { waitSeconds: 12, firstDay: { busyPercent: 40, hourlyPay: `${con("0.25")}` } };
+    expect(fleetTermsOf({ ...termsAt("https://a.example"), outlook }, 4)).to.deep.include({
+      waitSeconds: 12,
+      firstDay: { busyPercent: 40, hourlyCon: 1 },
+      later: undefined,
+    });
+  });
+
   it("has the figures of its present coordinator, in CON", async () => {
     using folder = mkdtempDisposableSync(join(tmpdir(), "conun-page-"));
     const loaded = loadConfig({ env: { CONUN_CONFIG_DIR: folder.path, CONUN_DATA_DIR: folder.path } });

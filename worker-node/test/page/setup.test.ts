@@ -33,7 +33,7 @@ describe("an owner without a terminal", function () {
         : response.writeHead(404).end(),
     );
     app = await listen(server, 0, "127.0.0.1");
-    machine = new PageMachine(stage.folder());
+    machine = new PageMachine(stage.folder(), { CONUN_RUN_MODE: "auto" });
     await Promise.all([machine.knowSpeed(), machine.click()]);
   });
   after(async () => {
@@ -54,10 +54,14 @@ describe("an owner without a terminal", function () {
       "JOIN_CODE_WRONG",
     );
     expect(await machine.refuses({ act: "stake", password })).to.equal("STEP_PAST");
+    const staked = { act: "begin", role: "machine", network: `${app.url}app/` } as const;
+    expect(await machine.refuses(staked)).to.equal("MAY_BE_SWITCHED_OFF");
+    expect(await machine.at("begin")).to.include({ maySit: true });
     expect(existsSync(join(machine.home, "worker.toml"))).to.equal(false);
   });
 
   it("names it by the address of its web app, is asked for its prices, and is given commands for a wallet that is elsewhere", async () => {
+    await machine.does({ act: "staysOn" });
     await machine.does({ act: "begin", role: "cafe", network: `${app.url}app/?network=test` });
     expect((await machine.at("prices")).asks).to.deep.equal(["con", "coin", "kwh"]);
     expect(await machine.refuses({ act: "prices", answers: { con: "much KRW" } })).to.equal("AMOUNT_INVALID");
@@ -82,7 +86,8 @@ describe("an owner without a terminal", function () {
     const [{ step }, { machines }] = await Promise.all([machine.view(), machine.report()]).finally(() =>
       writeFileSync(file, valid),
     );
-    expect([step.failure.code, machines.length]).to.deep.equal(["CONFIG_INVALID", 1]);
+    expect(step.problem).to.contain(file).and.contain("(line 1)");
+    expect(machines[0]?.reasons).to.deep.equal([{ code: "config", what: step.problem, todo: "" }]);
   });
 
   it("begins again, and gets a wallet whose password is not on the disk", async () => {
@@ -130,6 +135,18 @@ describe("an owner without a terminal", function () {
     ]);
     const { funds } = await machine.at("run", (step) => step.funds);
     expect(funds).to.include({ staked: 300, wallet: 0 }).and.not.have.property("refill");
+  });
+
+  it("saves all of the changed settings or none, and none that a variable overrides", async () => {
+    const file = join(machine.home, "worker.toml");
+    const before = readFileSync(file, "utf8");
+    for (const wrong of [{ "run.hours": "22-7" }, { "work.max_memory_mib": "1e3" }, { "work.cores": "1" }]) {
+      const changes = { "run.idle_minutes": "10", ...wrong };
+      expect(await machine.refuses({ act: "settings", changes })).to.equal("ARGUMENT_INVALID");
+    }
+    expect(readFileSync(file, "utf8")).to.equal(before);
+    await machine.does({ act: "settings", changes: { "run.idle_minutes": "10" } });
+    expect(readFileSync(file, "utf8")).to.equal(before.replace("[run]\n", "[run]\nidle_minutes = 10\n"));
   });
 
   it("gets all of it back, and the gas that the operator has left", async () => {

@@ -27,7 +27,7 @@ describe("the stake that is recommended", () => {
   it("holds the planner's bonds for its windows, within the default limit", () => {
     const on = (chain, results: number, nodeThreads?: number) =>
       of(results, 1n, 0n, "0.01", { batch: typicalBatch(chain), cores: 8, nodeThreads });
-    expect([on(OWN, 0), on(OWN, 9), on(OWN, 9, 792)].map(({ proofs }) => proofs)).to.deep.equal([371n, 7n, 36_492n]);
+    expect([on(OWN, 0), on(OWN, 9), on(OWN, 9, 792)].map(({ proofs }) => proofs)).to.deep.equal([529n, 7n, 52_358n]);
     expect([on(BASE, 0), on(BASE, 9)].map(({ proofs }) => proofs)).to.deep.equal([14_143n, 884n]);
     expect(on({ ...BASE, resolver: undefined }, 0)).to.include({ votes: 820n });
   });

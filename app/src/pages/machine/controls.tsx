@@ -142,7 +142,7 @@ export function Choice<T extends string>({
 }: {
   readonly title: string;
   readonly of: readonly (readonly [value: T, name: string, meaning: string])[];
-  readonly into: Signal<T>;
+  readonly into: { value: T };
 }): JSX.Element {
   const group = useId();
   const choose = (value: T): void => {

@@ -18,7 +18,7 @@ export function Lab({ step, host }: { readonly step: RunStep; readonly host: str
           {paused ? t.pausedLead : t.onLead} {withMachine ? t.startsWithMachine : t.endsWithMachine}
         </p>
       ) : null}
-      {running && !paused && rests !== undefined ? <Rests anywayUntil={rests.anywayUntil} /> : null}
+      {running && !paused && rests !== undefined ? <Rests isNow={rests.isNow} anywayUntil={rests.anywayUntil} /> : null}
       <Switches of={step} />
     </section>
   );

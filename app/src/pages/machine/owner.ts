@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import type { Outcome, OwnerView } from "../../../../worker-node/src/page/owner-view.ts";
+import type { FleetTerms, Outcome, OwnerView } from "../../../../worker-node/src/page/owner-view.ts";
 import type { ActName, OwnerRequest } from "../../../../worker-node/src/page/requests.ts";
 import { save } from "../../parts/save.ts";
 
@@ -9,6 +9,9 @@ const KEPT = "conun-page";
 
 /** What the owner sees; `reader` for whoever came without a ticket. */
 export const owner = signal<OwnerView | "loading" | "reader" | "gone">("loading");
+
+/** The terms of the public fleet that this tab is about to join. */
+export const offeredTerms = signal<FleetTerms | undefined>(undefined);
 
 const asked = signal<ActName | undefined>(undefined);
 
@@ -53,6 +56,7 @@ async function refresh(): Promise<void> {
 /** Keeps {@link owner} up to date for as long as the page is open. */
 export async function follow(): Promise<void> {
   addEventListener("hashchange", () => void enter().then(refresh));
+  document.addEventListener("visibilitychange", () => void refresh());
   await enter();
   await refresh();
   for (;;) {
@@ -66,8 +70,9 @@ export async function act(request: OwnerRequest): Promise<boolean> {
   if (doing.value !== undefined) return false;
   asked.value = request.act;
   try {
-    const { done, file } = (await (await send("act", request)).json()) as Partial<Outcome>;
+    const { done, file, terms } = (await (await send("act", request)).json()) as Partial<Outcome>;
     if (file !== undefined) save([new TextEncoder().encode(file.text)], file.name);
+    offeredTerms.value = terms;
     return done === true;
   } catch {
     return false;

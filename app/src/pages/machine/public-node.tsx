@@ -1,4 +1,4 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import type { NodeAccount, PublicNode, SeatStep } from "../../../../worker-node/src/page/owner-view.ts";
 import { Copy } from "../../parts/copy.tsx";
 import { Facts, Section } from "../../parts/page.tsx";
@@ -6,7 +6,7 @@ import { joinWords as t } from "../../text/machine-join.ts";
 import { runWords } from "../../text/machine-run.ts";
 import { setupWords } from "../../text/machine-setup.ts";
 import { nodeWords } from "../../text/node.ts";
-import { Do } from "./controls.tsx";
+import { Leave } from "./leave.tsx";
 import { Reason } from "./reason.tsx";
 import { Rests, Switches } from "./switches.tsx";
 import { conText, timeText } from "./told.ts";
@@ -38,15 +38,17 @@ function State({ step: { hub, state } }: { readonly step: SeatStep }): JSX.Eleme
     <div class="notice joined">
       <h2>{t.joined}</h2>
       {/* The node's own words for this advise a flag of the command. */}
-      <p>
-        {state.code === "unknown" ? t.cannotTell : <Reason of={{ code: state.code, what: state.text, todo: "" }} />}
-      </p>
+      {state.code === "computes" ? null : (
+        <p>
+          {state.code === "unknown" ? t.cannotTell : <Reason of={{ code: state.code, what: state.text, todo: "" }} />}
+        </p>
+      )}
       {coordinator}
     </div>
   );
 }
 
-function Account({ of: account }: { readonly of: NodeAccount }): JSX.Element {
+export function Account({ of: account }: { readonly of: NodeAccount }): JSX.Element {
   return (
     <>
       {account.isExcluded ? <p class="notice trouble">{nodeWords.excluded}</p> : null}
@@ -68,10 +70,49 @@ function Account({ of: account }: { readonly of: NodeAccount }): JSX.Element {
   );
 }
 
-/** A node of a public fleet: its state and switches, then its pay. */
-export function PublicFleetNode({ step, node }: { readonly step: SeatStep; readonly node: PublicNode }): JSX.Element {
+/** A node's pay, and the key that receives it. */
+function Pay({ of: { account, address, keyFolder } }: { readonly of: PublicNode }): JSX.Element {
+  return (
+    <>
+      {account === undefined ? <p class="note">{t.noFigures}</p> : <Account of={account} />}
+      {address === undefined ? null : (
+        <p class="whole">
+          {t.paidAt} <code>{address}</code> <Copy text={address} />
+        </p>
+      )}
+      <p class="whole">
+        <strong>{t.backUp}</strong> <code>{keyFolder}</code> <Copy text={keyFolder} />
+      </p>
+      <p class="note">{t.backUpNote}</p>
+    </>
+  );
+}
+
+/** A public fleet that the machine no longer works for. */
+export function LeftFleet({ of: node }: { readonly of: PublicNode }): JSX.Element {
+  return (
+    <Section title={t.earningsAt(node.url)}>
+      <div class="setup">
+        <p>{t.stillPaid}</p>
+        <Pay of={node} />
+      </div>
+    </Section>
+  );
+}
+
+/** A node of a public fleet: its state and switches, then `children`, then its pay. */
+export function PublicFleetNode({
+  step,
+  node,
+  children,
+}: {
+  readonly step: SeatStep;
+  readonly node: PublicNode;
+  readonly children: ComponentChildren;
+}): JSX.Element {
   const { running, paused, withMachine } = step;
-  const { account, address, keyFolder, rests } = node;
+  const { account, keyFolder, rests } = node;
+  const unpaid = account === undefined ? 0 : account.pending + account.heldBack + account.due;
   return (
     <>
       <section class="setup">
@@ -86,22 +127,11 @@ export function PublicFleetNode({ step, node }: { readonly step: SeatStep; reado
         {running && !paused && rests !== undefined ? <Rests anywayUntil={rests.anywayUntil} /> : null}
         <Switches of={step} />
       </section>
+      {children}
       <Section title={t.earnings}>
         <div class="setup">
-          {account === undefined ? <p class="note">{t.noFigures}</p> : <Account of={account} />}
-          {address === undefined ? null : (
-            <p class="whole">
-              {t.paidAt} <code>{address}</code> <Copy text={address} />
-            </p>
-          )}
-          <p class="whole">
-            <strong>{t.backUp}</strong> <code>{keyFolder}</code> <Copy text={keyFolder} />
-          </p>
-          <p class="note">{t.backUpNote}</p>
-          <p class="way-back">
-            <Do kind="plain" label={t.leave} request={{ act: "leave" }} />
-            <span class="below">{t.leaveNote}</span>
-          </p>
+          <Pay of={node} />
+          <Leave label={t.leave} note={t.leaveNote(conText(unpaid), keyFolder)} />
         </div>
       </Section>
     </>

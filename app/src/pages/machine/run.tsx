@@ -16,7 +16,7 @@ import { conText, timeText } from "./told.ts";
 /** Jobs that the page posts by itself on a local network, and the time between two. */
 const PRACTICE = { most: 5, restMs: 20_000 } as const;
 
-const riskText = ({ con, backBy }: AtRisk): string =>
+export const riskText = ({ con, backBy }: AtRisk): string =>
   backBy * 1000 <= Date.now() ? t.backAtOnce(conText(con)) : t.backBy(conText(con), timeText(backBy));
 
 function switchOffText({ atRisk }: RunStep): string {
@@ -58,7 +58,7 @@ function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer:
         {withMachine ? t.startsWithMachine : t.endsWithMachine} {unpaid === 0 ? "" : t.unpaid(unpaid)}
       </p>
       <p>{switchOffText(step)}</p>
-      {rests === undefined || paused ? null : isNewcomer && rests.isNow && until === undefined ? (
+      {rests === undefined || paused || finishing ? null : isNewcomer && rests.isNow && until === undefined ? (
         <div class="notice next">
           <p>
             <strong>{t.oneMoreStep}</strong> {t.restsNow} {t.computeNowLead}
@@ -118,10 +118,12 @@ function Practice({ isDue }: { readonly isDue: boolean }): JSX.Element {
 export function Run({
   step,
   machine,
+  settings,
   children,
 }: {
   readonly step: RunStep;
   readonly machine: MachineReport | undefined;
+  readonly settings: ComponentChildren;
   readonly children: ComponentChildren;
 }): JSX.Element {
   const { cafe, funds, isLocal, isNew, mayChange, running, wantsPractice } = step;
@@ -145,6 +147,7 @@ export function Run({
       </section>
       {cafe === undefined || isFirst ? null : <Cafe cafe={cafe} />}
       {isFirst ? null : children}
+      {settings}
       <Funds of={funds} app={step.app} running={running} />
     </>
   );

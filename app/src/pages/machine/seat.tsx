@@ -3,8 +3,8 @@ import { useEffect } from "preact/hooks";
 import type { SeatStep } from "../../../../worker-node/src/page/owner-view.ts";
 import { runWords as t } from "../../text/machine-run.ts";
 import { setupWords } from "../../text/machine-setup.ts";
-import { Do } from "./controls.tsx";
 import { Join, pasted } from "./join.tsx";
+import { Leave } from "./leave.tsx";
 import { Reason } from "./reason.tsx";
 import { Switches } from "./switches.tsx";
 
@@ -32,10 +32,14 @@ function Linked({ step }: { readonly step: SeatStep }): JSX.Element {
     return (
       <div class="notice joined">
         <h2>{t.joined}</h2>
+        {state.code === "computes" ? null : (
+          <p>
+            <Reason of={{ code: state.code, what: state.text, todo: "" }} />
+          </p>
+        )}
         <p>
-          <Reason of={{ code: state.code, what: state.text, todo: "" }} />
+          {t.seatLead} {t.seatSchedule}
         </p>
-        <p>{t.seatLead}</p>
       </div>
     );
   }
@@ -70,9 +74,7 @@ export function Seat({ step }: { readonly step: SeatStep }): JSX.Element {
           <Join />
         </details>
       )}
-      <p class="way-back">
-        <Do kind="plain" label={t.leave} request={{ act: "leave" }} />
-      </p>
+      <Leave label={t.leave} note={t.leaveNote} />
     </section>
   );
 }

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import type { RunStep, SeatStep, Step } from "../../../../worker-node/src/page/owner-view.ts";
+import type { MistakeStep, RunStep, SeatStep, Step } from "../../../../worker-node/src/page/owner-view.ts";
 import { setupWords as t } from "../../text/machine-setup.ts";
 import { Begin } from "./begin.tsx";
 import { Do, WithPassword } from "./controls.tsx";
@@ -11,7 +11,7 @@ import { Prices } from "./prices.tsx";
 import { Stages } from "./stages.tsx";
 import { Backup, Wallet } from "./wallet.tsx";
 
-type SetupStep = Exclude<Step, RunStep | SeatStep>;
+type SetupStep = Exclude<Step, MistakeStep | RunStep | SeatStep>;
 
 const STAGE_OF: Readonly<Record<SetupStep["name"], number>> = {
   ...{ begin: 0, connect: 0, unlock: 0, prices: 0, wallet: 1, backup: 1 },

@@ -40,7 +40,7 @@ export function Switches({
   );
 }
 
-/** Says that it waits for an idle machine, and offers to compute all the same. */
+/** Says that it follows its schedule, and offers to compute all the same. */
 export function Rests({
   isNow = false,
   anywayUntil,

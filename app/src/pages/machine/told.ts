@@ -6,6 +6,7 @@ const UNITS = [
   ["day", 86_400],
   ["hour", 3_600],
   ["minute", 60],
+  ["second", 1],
 ] as const;
 
 /** An amount that somebody holds, as exactly as stake is counted. */
@@ -23,7 +24,7 @@ export const timeText = (seconds: number): string =>
 
 /** A wait, never shorter than it is. */
 export function spanText(seconds: number): string {
-  const [unit, length] = UNITS.find(([, one]) => seconds >= one) ?? UNITS[2];
+  const [unit, length] = UNITS.find(([, one]) => seconds >= one) ?? UNITS[3];
   return Math.ceil(seconds / length).toLocaleString(language.value, { style: "unit", unit, unitDisplay: "long" });
 }
 

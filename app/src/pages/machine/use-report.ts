@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { PageData } from "../../../../worker-node/src/page/machine-report.ts";
 
-const REFRESH_MS = 5_000;
+const REFRESH_MS = 2_000;
 
 /**
  * What the worker's command says, asked for again and again; `gone` while it does not answer.

@@ -32,6 +32,6 @@ export function environmentOf(loaded: LoadedConfig): Record<string, string> {
   return result;
 }
 
-function valueAt(table: unknown, key: readonly string[]): unknown {
+export function valueAt(table: unknown, key: readonly string[]): unknown {
   return key.reduce<unknown>((inner, part) => (inner as Record<string, unknown> | undefined)?.[part], table);
 }

@@ -13,6 +13,7 @@ import { join, leave } from "./join.ts";
 import { plan } from "./plan.ts";
 import { prices } from "./prices.ts";
 import { listenAt, newCode, start, stop } from "./run.ts";
+import { saveSettings } from "./settings.ts";
 import { faucet, stake, takeOut } from "./stake.ts";
 import { backup, importWallet, nameWallet, newWallet } from "./wallet.ts";
 
@@ -22,7 +23,7 @@ export interface Act<Name extends ActName> {
   readonly at: readonly Step["name"][] | ((step: Step) => boolean);
   /** Whether what the chain said before still holds afterwards. */
   readonly isLocal?: true;
-  run(context: CommandContext, asked: Asked<Name>): Promise<Outcome["file"]> | Promise<void>;
+  run(context: CommandContext, asked: Asked<Name>): Promise<Omit<Outcome, "done"> | undefined> | Promise<void>;
 }
 
 const ANYWAY_MS = 3_600_000;
@@ -42,6 +43,7 @@ function mayGoBack(step: Step): boolean {
 export const ACTS: { readonly [Name in ActName]: Act<Name> } = {
   begin: { at: ["begin"], run: begin },
   back: { at: mayGoBack, run: notes({ beginsAgain: true, owner: undefined }) },
+  staysOn: { at: ["begin", "plan", "run", ...OFFERS], isLocal: true, run: notes({ staysOn: true }) },
   prices: { at: ["prices"], run: prices },
   unlock: { at: ["unlock"], run: async ({ loaded }, { password }) => void (await keepPassword(loaded, password)) },
   newWallet: { at: ["wallet"], run: newWallet },
@@ -73,6 +75,7 @@ export const ACTS: { readonly [Name in ActName]: Act<Name> } = {
     ...{ at: (step) => step.name === "run" || (step.name === "seat" && step.publicNode !== undefined), isLocal: true },
     run: ({ loaded }, { on }) => setAnyway(loaded.stateDir, on ? Date.now() + ANYWAY_MS : undefined),
   },
+  settings: { at: (step) => "settings" in step && step.settings !== undefined, isLocal: true, run: saveSettings },
   // Posting takes much of the SDK that nothing else here does.
   practise: { at: ["run"], isLocal: true, run: async (context) => (await import("./practise.ts")).practise(context) },
   newCode: { at: (step) => step.name === "run" && step.cafe?.line !== undefined, isLocal: true, run: newCode },

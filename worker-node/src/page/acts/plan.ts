@@ -1,11 +1,12 @@
 import { formatCon, fromUnits } from "@conun/sdk";
 import type { CommandContext } from "../../commands/context.ts";
+import { requireStaysOn } from "../../commands/home-pc.ts";
 import { consentOf } from "../../commands/init.ts";
 import { simulate } from "../../commands/simulate.ts";
 import { unitsOf } from "../../commands/stake-checks.ts";
 import type { SimulatedWeek } from "../../simulate/week.ts";
 import type { Verdict } from "../owner-view.ts";
-import { noteProgress } from "../progress.ts";
+import { noteProgress, readProgress } from "../progress.ts";
 import type { Asked } from "../requests.ts";
 import { readStanding } from "../standing.ts";
 
@@ -14,6 +15,7 @@ const CONSENT_DAYS = 7;
 /** Notes the stake that `simulate` recommends, or another amount in the same parts. Nothing is sent. */
 export async function plan(context: CommandContext, asked: Asked<"plan">): Promise<void> {
   const named = asked.con === undefined ? undefined : unitsOf(asked.con);
+  await requireStaysOn(context, readProgress(context.loaded.stateDir));
   const [{ week, proposal }, { holdings }] = await Promise.all([simulate(context), readStanding(context)]);
   const { votes, proofs } = proposal;
   const units = named ?? unitsOf(String(votes + proofs));

@@ -27,6 +27,7 @@ export async function practise(context: CommandContext): Promise<void> {
       ...TERMS,
       name: "Practice",
       resolver,
+      replicas: 1,
       batchSize: 1,
       retries: 0,
       repost: false,

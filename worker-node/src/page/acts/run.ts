@@ -8,8 +8,9 @@ import { localState } from "../../commands/status.ts";
 import { changeConfig } from "../../config/edit.ts";
 import { type LoadedConfig, loadAgain } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
+import { announceIntent } from "../../idle/intent.ts";
 import { keptAlone, startAlone } from "../../installation/service/alone.ts";
-import { stopService } from "../../installation/service/control.ts";
+import { startService, stopService } from "../../installation/service/control.ts";
 import { readNote } from "../../installation/service/note.ts";
 import { ownService } from "../../installation/service/own-service.ts";
 import { untilItWorks } from "../../installation/service/proof.ts";
@@ -39,6 +40,26 @@ export async function start(given: CommandContext, { withMachine }: { readonly w
   await startAlone(loaded);
   await untilItWorks(alone, loaded.stateDir, { ...WATCHED, since }, signal);
   if (refused !== undefined) throw refused;
+}
+
+/**
+ * Restarts a running worker, which keeps its claims.
+ *
+ * @throws WorkerError `WORKER_LOCKED` if somebody else has started it, perhaps with flags or a password that the page lacks.
+ */
+export async function restart(context: CommandContext): Promise<void> {
+  const { loaded, signal } = context;
+  const service = ownService(loaded);
+  const kept = service !== undefined && (await service.state()).running ? service : keptAlone(loaded.stateDir);
+  if (!(await kept.state()).running) {
+    if (await runs(context)) throw elsewhere((await localState(context)).pid);
+    return;
+  }
+  announceIntent(loaded.stateDir, "restart");
+  await stopService(kept);
+  const since = Date.now();
+  await (kept === service ? startService(service) : startAlone(loaded));
+  await untilItWorks(kept, loaded.stateDir, { ...WATCHED, since }, signal);
 }
 
 /** Whether the worker runs; on a machine without a key, the seat. */

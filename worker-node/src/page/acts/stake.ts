@@ -45,10 +45,10 @@ export async function faucet(context: CommandContext): Promise<void> {
 /** `stake setup` with what was planned, and the operator's gas. Both go by the chain, so they go on where they broke off. */
 export async function stake(context: CommandContext, { password }: Asked<"stake">): Promise<void> {
   const { config, stateDir } = context.loaded;
-  const { plan } = readProgress(stateDir);
+  const { plan, staysOn } = readProgress(stateDir);
   if (plan === undefined) return;
   await requireSettled(context);
-  await stakeSetup(context, plan.con, { votes: plan.votes, walletPassword: password });
+  await stakeSetup(context, plan.con, { votes: plan.votes, walletPassword: password, staysOn });
   const standing = await readStanding(context);
   const gas = standing.paysInCon ? 0n : gasToGive(standing, config.gas.min_balance);
   if (gas > 0n) {

@@ -39,8 +39,9 @@ export async function nameWallet({ loaded }: CommandContext, asked: Asked<"nameW
 }
 
 /** The wallet as it lies here: encrypted by its password. */
-export async function backup(): Promise<Outcome["file"]> {
+export async function backup(): Promise<Pick<Outcome, "file">> {
   const { wallet } = defaultPaths();
   if (!existsSync(wallet)) throw failure("KEYSTORE_MISSING", `There is no keystore at ${wallet}.`);
-  return { name: `conun-wallet-${(await walletHere())?.slice(0, 8)}.json`, text: await readFile(wallet, "utf8") };
+  const name = `conun-wallet-${(await walletHere())?.slice(0, 8)}.json`;
+  return { file: { name, text: await readFile(wallet, "utf8") } };
 }

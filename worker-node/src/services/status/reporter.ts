@@ -17,6 +17,7 @@ import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
 import type { StopCost } from "./stop-cost.ts";
+import type { TaskTally } from "./task-tally.ts";
 import { toldHold } from "./told-hold.ts";
 import type { Unopened } from "./unopened.ts";
 import type { EndpointStatus, WorkerStatus } from "./worker-status.ts";
@@ -53,6 +54,7 @@ export class Reporter
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
       readonly stopCost: Pick<StopCost, "wei">;
+      readonly tally: Pick<TaskTally, "save">;
       readonly upgrade: Pick<UpgradeWatch, "newer">;
       readonly unopened: Pick<Unopened, "all">;
       readonly watcher: Watcher;
@@ -72,9 +74,10 @@ export class Reporter
   }
 
   async write(): Promise<void> {
-    const { dataDir, metrics } = this.parts;
+    const { dataDir, metrics, tally } = this.parts;
     const status = this.status();
     writeStatus(dataDir, status);
+    tally.save();
     writeMetrics(dataDir, await metrics.text(status));
   }
 
