@@ -1,8 +1,24 @@
 import { expect } from "chai";
-import { exactAmount, parseAmount } from "../src/core/amounts.ts";
+import { exactAmount, isAmbiguous, parseAmount } from "../src/core/amounts.ts";
 import { shortCon } from "../src/core/format.ts";
 
 const wei = (text: string): bigint => parseAmount(text) ?? 0n;
+
+describe("typed amounts", () => {
+  it("are read with a decimal comma where it can be nothing else", () => {
+    const typed = ["0,500", "1,5", ",25", "1234,567", "1,2345", "1,234.5", "1,234,567", "1.500"];
+    expect(typed.map((text) => parseAmount(text, 4))).to.deep.equal([
+      ...[5000n, 15_000n, 2500n, 12_345_670n],
+      ...[12_345n, 12_345_000n, 12_345_670_000n, 15_000n],
+    ]);
+  });
+
+  it("are refused where a comma is ambiguous or misplaced", () => {
+    const typed = ["1,500", " 999,000 ", "0,500.5", "0,500,000", "1,5,0", "1.234,5", "1,"];
+    expect(typed.filter((text) => parseAmount(text) !== undefined)).to.deep.equal([]);
+    expect(typed.filter(isAmbiguous)).to.deep.equal(["1,500", " 999,000 "]);
+  });
+});
 
 describe("amounts on screen", () => {
   it("are rounded, and never to zero", () => {

@@ -24,7 +24,24 @@ describe("the desk on which work is prepared", () => {
     desk.close();
   });
 
-  it("keeps the files that were chosen before, and names those that an addition replaces", () => {
+  it("drops an example's name and settings with its program, and keeps those of the user", () => {
+    networks.value = { state: "ready", networks: [], chosen: { id: "here" } as Network };
+    const desk = new Desk();
+    const preset = { title: "tiles", settings: { steps: "800" } };
+    const own = { program: { name: "own.js", content: "own" } };
+    desk.replace({ ...example("tiles"), ...preset, preset });
+    desk.change({ settings: { steps: "800", budget: "2" } });
+    expect(desk.draft.value.title).to.equal("tiles");
+    desk.change(own);
+    expect(desk.draft.value).to.deep.include({ title: "", settings: { budget: "2" } });
+    desk.replace({ ...example("tiles"), ...preset, preset });
+    desk.change({ title: "mine", settings: { steps: "9" } });
+    desk.replace(own);
+    expect(desk.draft.value).to.deep.include({ title: "mine", settings: { steps: "9" } });
+    desk.close();
+  });
+
+  it("keeps the files that were chosen before, and replaces a data file but never an input", () => {
     networks.value = { state: "ready", networks: [], chosen: { id: "here" } as Network };
     const desk = new Desk();
     const [a, b, newerA] = ["a", "b", "a"].map((path) => ({ path, content: new Blob([path]) }));
@@ -36,7 +53,7 @@ describe("the desk on which work is prepared", () => {
       expect(chosen()).to.have.ordered.members([a, b]);
       expect(desk.overwritten.value.paths).to.deep.equal([]);
       desk.addFiles(part, [newerA]);
-      expect(chosen()).to.have.ordered.members([newerA, b]);
+      expect(chosen()).to.have.ordered.members([part === "data" ? newerA : a, b]);
       expect(desk.overwritten.value).to.deep.equal({ part, paths: ["a"] });
     }
     desk.change({ inputs: { from: "nothing" } });

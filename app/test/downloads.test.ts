@@ -29,14 +29,14 @@ describe("results as files", () => {
     const result = ended(0, withArchive(Buffer.from("printed"), entries));
     const everywhere = ["0/..%5C..%5Ca", "0/b%FF", "0/STDOUT.txt/c"];
     expect(names(result, 1)).to.deep.equal(["0/chr1%3A1", ...everywhere, "0/_stdout.txt", "0.RENAMED.txt"]);
-    const onLinux = filesOf(result, 1, undefined, false, true);
+    const onLinux = filesOf(result, 1, undefined, undefined, true);
     expect(onLinux.map(([name]) => name)).to.deep.equal(["0/chr1:1", ...everywhere, "0/stdout.txt", "0.RENAMED.txt"]);
     expect(`${Buffer.from(onLinux.at(-1)[1])}`).to.equal('"..\\..\\a" -> "..%5C..%5Ca"\n"b\\xFF" -> "b%FF"\n');
   });
 
   it("say in their name that they are suspect", () => {
-    expect(names(ended(7, "x"), 10, undefined, true)).to.deep.equal(["7.txt.suspect"]);
-    expect(names(ended(7, "x", 1), 10, "a.md", true)).to.deep.equal(["a.md.failed.suspect"]);
+    expect(names(ended(7, "x"), 10, undefined, "unchecked")).to.deep.equal(["7.txt.unchecked"]);
+    expect(names(ended(7, "x", 1), 10, "a.md", "suspect")).to.deep.equal(["a.md.failed.suspect"]);
   });
 
   it("mirror the folder that was posted, and say which task failed", async () => {

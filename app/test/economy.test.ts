@@ -127,7 +127,7 @@ describe("the economy's pages", () => {
       12n * 10n ** 18n,
       5n * 10n ** 17n,
     ]);
-    for (const text of ["", ".", "1.2.3", "-1", "1e3", "1,5", "0.1234567"])
+    for (const text of ["", ".", "1.2.3", "-1", "1e3", "1,500", "0.1234567"])
       expect(parseAmount(text, 6), text).to.equal(undefined);
     expect(shortAmount(12_500_000_000n, 6, "en")).to.equal("12,500");
     expect(dollars(285n * 10n ** 14n, "en")).to.equal("$0.0285");

@@ -1,6 +1,16 @@
 import type { Batch } from "@conun/sdk/history";
 import { expect } from "chai";
-import { countWrong, fatesOf, type Lie, NO_FINDINGS, rightOf, withLies, withLiesShown } from "../src/core/findings.ts";
+import { caveatsOf } from "../src/core/caveats.ts";
+import {
+  countWrong,
+  fatesOf,
+  type Lie,
+  NO_FINDINGS,
+  rightOf,
+  uncorrectedOf,
+  withLies,
+  withLiesShown,
+} from "../src/core/findings.ts";
 import { type Ended, outputOf } from "../src/core/outputs.ts";
 import { suspectsOf, withSuspectsShown } from "../src/core/suspects.ts";
 
@@ -38,6 +48,29 @@ describe("lies that a browser has found in a job", () => {
     const findings = { ...NO_FINDINGS, corrected: new Map([[4, { ended: ended(4, "168"), shown: right }]]) };
     expect(rightOf({ ...wrong, asked: "1000" }, findings)).to.deep.equal({ ...right, asked: "1000" });
     expect(rightOf(other, findings)).to.equal(other);
+  });
+});
+
+describe("the caveats of saved results", () => {
+  const found = { ...NO_FINDINGS, roots: new Set(["0xa"]), confirmed: new Set([0]), corrected: new Map([[1, {}]]) };
+  const complete = { ...found, progress: { ...found.progress, isComplete: true } };
+  const caveats = (findings, root = "0xa", canRecompute = true) =>
+    [0, 1, 2, 3].map((index) => caveatsOf(findings, new Set([3]), canRecompute)({ index, root }));
+
+  it("stay until all checks are made, except for compared results", () => {
+    expect(caveats(found)).to.deep.equal([undefined, undefined, "unchecked", "suspect"]);
+    expect(caveats(complete)).to.deep.equal([undefined, undefined, undefined, "suspect"]);
+    const failing = { ...complete, progress: { ...complete.progress, unchecked: 1 } };
+    expect(caveats(failing)).to.deep.equal(caveats(found));
+    expect(caveats(found, "0xa", false)).to.deep.equal(caveats(complete));
+  });
+
+  it("return for a newer result that the checks have not seen", () => {
+    expect(caveats(complete, "0xb")).to.deep.equal(["unchecked", undefined, "unchecked", "suspect"]);
+  });
+
+  it("give way to leaving a result out while it is known to be wrong", () => {
+    expect([...uncorrectedOf({ ...found, lies: [lie(0, 1, 2)] })]).to.deep.equal([2]);
   });
 });
 

@@ -5,6 +5,7 @@ import { outcomeOf } from "../src/wallet/outcome.ts";
 
 const NOTHING: Holdings = {
   free: 0n,
+  channels: 0n,
   earned: 0n,
   prepaid: 0n,
   refutations: [],
@@ -18,7 +19,7 @@ const job = { id: "0x1", block: 1, name: "Primes", back: 5n, held: 2n };
 describe("what somebody holds", () => {
   it("nothing is due where there is nothing", () => {
     expect(dueOf(NOTHING)).to.deep.equal([]);
-    expect(placesOf(NOTHING)).to.deep.equal({ free: 0n, due: 0n, jobs: 0n, deposit: 0n });
+    expect(placesOf(NOTHING)).to.deep.equal({ free: 0n, channels: 0n, due: 0n, jobs: 0n, deposit: 0n });
   });
 
   it("counts every amount once, wherever it is", () => {
@@ -32,8 +33,14 @@ describe("what somebody holds", () => {
       { ...job, isOver: true },
       { ...job, isOver: false },
     ];
-    const places = placesOf({ ...NOTHING, free: 1000n, earned: 13n, prepaid: 17n, deposit, jobs });
-    expect(places).to.deep.equal({ free: 1000n, due: 13n + 17n + 7n + 11n + 5n, jobs: 2n + 5n + 2n, deposit: 100n });
+    const places = placesOf({ ...NOTHING, free: 1000n, channels: 19n, earned: 13n, prepaid: 17n, deposit, jobs });
+    expect(places).to.deep.equal({
+      free: 1000n,
+      channels: 19n,
+      due: 13n + 17n + 7n + 11n + 5n,
+      jobs: 2n + 5n + 2n,
+      deposit: 100n,
+    });
   });
 
   it("counts rewards for objections, which can be had from their time on", () => {
@@ -99,6 +106,7 @@ describe("what became of the money of something that failed", () => {
     expect(outcomeOf(heard("dropped"), silent, false), "refused by the node").to.equal("notSent");
     expect(outcomeOf(heard("sent"), silent, false)).to.equal("perhapsSent");
     expect(outcomeOf(heard("sent", "dropped"), silent, false), "replaced").to.equal("perhapsSent");
+    expect(outcomeOf(heard("sent", "confirmed"), silent, false), "the last of all, perhaps").to.equal("perhapsSent");
     expect(outcomeOf(heard("sent", "confirmed"), declined, true), "the second of two").to.equal("partly");
     expect(outcomeOf(heard("sent", "reverted"), {}, true)).to.equal("refused");
   });

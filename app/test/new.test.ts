@@ -1,5 +1,6 @@
 import { con, type Estimate } from "@conun/sdk";
 import type { TableError } from "@conun/sdk/tables";
+import { cellsOfInput } from "@conun/sdk/tables";
 import { expect } from "chai";
 import { describeSeed, seedIn } from "../src/core/job-seed.ts";
 import { doubtOf } from "../src/core/new-doubt.ts";
@@ -79,6 +80,23 @@ describe("a draft of a job", () => {
     const words = { from: "table", text: "Kim,Seoul\nLee,Busan" } as const;
     expect(await seeInputs(words).catch((error: TableError) => error.problem)).to.include({ kind: "unclearHeader" });
     expect(await read({ ...words, headerLine: 0 })).to.deep.equal(["Kim,Seoul", "Lee,Busan"]);
+  });
+
+  it("gives rows in each form, and finds their cells again for the table of results", async () => {
+    const text = '"full\nname";n\n"Kim; Jr";2\n';
+    const forms = {
+      cells: '"Kim; Jr";2',
+      header: text,
+      objects: '{"full\\nname":"Kim; Jr","n":"2"}',
+    };
+    for (const [rows, input] of Object.entries(forms)) {
+      const table = { from: "table", text, headerLine: 1, rows };
+      expect(await read(table)).to.deep.equal([input]);
+      expect(cellsOfInput(input, rows, await namesIn(table))).to.deep.equal(["Kim; Jr", "2"]);
+    }
+    const problem = (text) => seeInputs({ from: "table", text, rows: "header" }).catch((error) => error.problem);
+    expect(await problem("1,2\n3,4")).to.deep.equal({ kind: "nameless" });
+    expect(await problem("a,a\n3,4")).to.deep.equal({ kind: "sameNames", line: 1, name: "a" });
   });
 
   it("names the line in which a table is broken", async () => {

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import {
   afterReading,
+  countChallenges,
   isTold,
   type Objection,
   parseObjections,
@@ -52,5 +53,20 @@ describe("objections to wrong results", () => {
     const read = afterReading({ ...one, pledged: "sealed", end: { ...won, reward: undefined } }) ?? one;
     expect([read.isRead, isTold(read, 0)]).to.deep.equal([true, false]);
     expect(isTold({ ...read, pledged: "openable" }, 0)).to.equal(true);
+  });
+});
+
+describe("the challenges that count against a job's limit", () => {
+  it("are those on the chain and those on their way, each once", () => {
+    const dispute = (id, wasRight, challenger = "0xab") => ({ id, wasRight, challenger });
+    const disputes = [dispute("a", false), dispute("b", undefined), dispute("c", true, "0xcd")];
+    const kept = (batch, more) => ({ job: "j", account: "0xAB", batch, slot: 0, turn: 0, ...more });
+    const all = [
+      kept(0, { game: "b", end: { how: "step", won: true } }),
+      kept(1, {}),
+      kept(2, { end: { how: "missed", won: false } }),
+      kept(3, { job: "other" }),
+    ];
+    expect(countChallenges({ id: "j", disputes }, all, "0xAB")).to.deep.equal({ running: 1, won: 1, lost: 1 });
   });
 });

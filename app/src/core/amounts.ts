@@ -22,14 +22,20 @@ export function shortAmount(amount: bigint, decimals: number, language: string):
   return shortCon(more >= 0 ? amount * 10n ** BigInt(more) : amount / 10n ** BigInt(-more), language);
 }
 
-/** Digits with a point for fractions; commas only where they part thousands. */
-const AMOUNT = /^\s*(\d{1,3}(?:,\d{3})+|\d*)(?:\.(\d*))?\s*$/;
+/** Amounts with a decimal point and perhaps commas between thousands, and amounts with a decimal comma. */
+const FORMS = [/^([1-9]\d{0,2}(?:,\d{3})+|\d*)(?:\.(\d*))?$/, /^(\d*),(\d+)$/];
 
-/** An amount as it is typed, `1.5`, in an asset's least unit, that of CON if left out; undefined for what is none, or has too many decimals. */
+const readingsOf = (text: string): RegExpExecArray[] =>
+  FORMS.map((form) => form.exec(text.trim())).filter((reading) => reading !== null);
+
+/** Whether a comma may separate either thousands or decimals, as in `1,500`. */
+export const isAmbiguous = (text: string): boolean => readingsOf(text).length > 1;
+
+/** A typed amount, `1.5` or `1,5`, in an asset's least unit (CON's by default); undefined if it is none, ambiguous or too precise. */
 export function parseAmount(text: string, decimals = WEI_DECIMALS): bigint | undefined {
-  const [, whole = "", part = ""] = AMOUNT.exec(text) ?? [];
+  const [, whole = "", part = ""] = readingsOf(text)[0] ?? [];
   const digits = whole.replaceAll(",", "");
-  if (digits + part === "" || part.length > decimals) return undefined;
+  if (digits + part === "" || part.length > decimals || isAmbiguous(text)) return undefined;
   return BigInt(digits + part.padEnd(decimals, "0"));
 }
 

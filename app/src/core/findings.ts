@@ -24,7 +24,11 @@ export interface Findings {
   readonly reposted: ReadonlyMap<number, Replacement>;
   /** Tasks that gave here what their computer had said. */
   readonly confirmed: ReadonlySet<number>;
-  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked" | "segments" | "depth">;
+  /** Tasks that did not end well. */
+  readonly failed: ReadonlySet<number>;
+  /** Roots of the results that the checks have seen. The page may learn of a newer result first. */
+  readonly roots: ReadonlySet<string>;
+  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked" | "segments" | "depth" | "isComplete">;
   /** Known once the job is over. */
   readonly audits?: RunSummary["audits"];
   /** Whether the job is over, and all that it brought was looked at. */
@@ -38,9 +42,24 @@ export const NO_FINDINGS: Findings = {
   repost: undefined,
   reposted: new Map(),
   confirmed: new Set(),
-  progress: { results: 0, recomputed: 0, unchecked: 0 },
+  failed: new Set(),
+  roots: new Set(),
+  progress: { results: 0, recomputed: 0, unchecked: 0, isComplete: false },
   isOver: false,
 };
+
+/** Whether every check that the job's results need has been made. */
+export const isChecked = ({ isOver, progress }: Findings): boolean =>
+  isOver || (progress.isComplete && progress.unchecked === 0);
+
+/** Tasks with a result that is known to be wrong, and whose right one is still being computed. */
+export const uncorrectedOf = ({ lies, corrected }: Findings): ReadonlySet<number> =>
+  new Set(lies.flatMap(({ tasks }) => tasks).filter((task) => !corrected.has(task)));
+
+/** Tasks that did not end well. @param seen Those among the results that the page has shown. */
+export function failedOf({ failed, corrected, reposted }: Findings, seen: Iterable<number> = []): ReadonlySet<number> {
+  return new Set([...failed, ...[...seen].filter((task) => !corrected.has(task) && !reposted.has(task))]);
+}
 
 const isSame = (one: Lie, other: Lie): boolean =>
   one.batch === other.batch && one.slot === other.slot && one.turn === other.turn;

@@ -2,6 +2,8 @@
 export interface Holdings {
   /** In the account. */
   readonly free: bigint;
+  /** In the payment channels of this browser. */
+  readonly channels: bigint;
   /** Earned and not paid out yet. */
   readonly earned: bigint;
   /** Kept in the market to post jobs from. */
@@ -87,15 +89,16 @@ export function dueOf({ earned, prepaid, refutations, deposit, jobs, now }: Hold
 export const isReady = (due: Due, now: number): boolean => !("readyAt" in due) || due.readyAt <= now;
 
 /** Where CON can be: the order is that of the picture. */
-export const PLACES = ["free", "due", "jobs", "deposit"] as const;
+export const PLACES = ["free", "channels", "due", "jobs", "deposit"] as const;
 export type Place = (typeof PLACES)[number];
 
 /** How much is where. Nothing is counted twice, and nothing left out. */
 export function placesOf(holdings: Holdings): Readonly<Record<Place, bigint>> {
-  const { free, deposit, jobs } = holdings;
+  const { free, channels, deposit, jobs } = holdings;
   const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((all, one) => all + one, 0n);
   return {
     free,
+    channels,
     due: sum(dueOf(holdings).map(({ amount }) => amount)),
     jobs: sum(jobs.map(({ back, held, isOver }) => (isOver ? held : back + held))),
     deposit: deposit.whole,

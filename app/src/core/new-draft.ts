@@ -1,3 +1,5 @@
+import type { RowForm } from "@conun/sdk/tables";
+
 /** A file that somebody brought, by its path where it came in a folder. */
 export interface Brought {
   readonly path: string;
@@ -27,6 +29,8 @@ export interface Program {
 
 /** What somebody has said of a table, as `conun job map` takes it. */
 export interface TableWishes {
+  /** How a task reads its row. Without it, the trial finds out. */
+  readonly rows?: RowForm | undefined;
   /** The line that names the columns; 0 if none does. */
   readonly headerLine?: number | undefined;
   /** Whether rows of units and totals are tasks, too. Without it, a row that could be either is refused. */
@@ -88,6 +92,16 @@ export interface Draft {
   readonly columns?: number | undefined;
   /** Id of the research project that it is for, and that pays for it. */
   readonly project?: string | undefined;
+  /** What an example has filled in for its own program. */
+  readonly preset?: Pick<Draft, "title" | "settings"> | undefined;
+}
+
+/** A draft without the name and the settings of its example. Those that the user has changed stay. */
+export function withoutPreset(draft: Draft): Draft {
+  const { preset, title, settings } = draft;
+  if (preset === undefined) return draft;
+  const own = Object.entries(settings).filter(([name, value]) => value !== preset.settings[name as Setting]);
+  return { ...draft, title: title === preset.title ? "" : title, settings: Object.fromEntries(own), preset: undefined };
 }
 
 /** Characters of a script that are shown in the page; a longer one is left in its file. */

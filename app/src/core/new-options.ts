@@ -1,6 +1,7 @@
 import type { EstimateOptions, Hex } from "@conun/sdk";
 import {
   FIELD_NAMES,
+  FIELDS,
   type FieldName,
   flagOf,
   type JobRequest,
@@ -8,17 +9,23 @@ import {
   refusalOf,
   seedOfKey,
   toOptions,
+  type ValueType,
 } from "@conun/sdk/internal/request";
 import { type Draft, SETTINGS, type Setting } from "./new-draft.ts";
+
+/** Why a setting is refused: the values that it can have, or the SDK's words on a conflict with another one. */
+export type SettingCause = Pick<ValueType<unknown>, "kind" | "range"> | { readonly conflict: string };
 
 /** A setting that is nothing that it could be. */
 export class SettingWrong extends Error {
   override readonly name = "SettingWrong";
   readonly setting: Setting;
+  readonly why: SettingCause;
 
-  constructor(setting: Setting) {
+  constructor(setting: Setting, why: SettingCause) {
     super(setting);
     this.setting = setting;
+    this.why = why;
   }
 }
 
@@ -35,8 +42,10 @@ export function optionsOf({ settings, project }: Pick<Draft, "settings" | "proje
     if (text === "") continue;
     const name = FIELD_NAMES.find((one) => flagOf(one) === `--${setting}`) as FieldName;
     request = { ...request, [name]: parseField(name, text) };
-    if (request[name] === undefined || refusalOf(request, { spell: flagOf }) !== undefined)
-      throw new SettingWrong(setting);
+    const { kind, range } = FIELDS[name];
+    if (request[name] === undefined) throw new SettingWrong(setting, { kind, range });
+    const refusal = refusalOf(request, { spell: flagOf });
+    if (refusal !== undefined) throw new SettingWrong(setting, { conflict: `${refusal.message} ${refusal.hint}` });
   }
   // Projects pay for nothing but results with proofs.
   return toOptions(project === undefined ? request : { ...request, project: project as Hex, resolver: "proofs" });

@@ -1,4 +1,6 @@
 import {
+  type RowForm,
+  rowWriter,
   type SummaryLines,
   TableError,
   type TableHead,
@@ -17,10 +19,13 @@ export interface TableNotes extends SummaryLines {
   readonly namesLine: number;
   /** Whether titles above it were left out unasked. */
   readonly hasTitles: boolean;
+  /** How tasks read their rows, if that was chosen or found. */
+  readonly form: RowForm | undefined;
 }
 
-const headOf = ({ text, headerLine }: Table): Promise<TableHead> =>
-  tableHead(() => linesOf(text), { headerLine, mayBeNameless: true });
+const headOf = ({ text, headerLine, rows = "cells" }: Table): Promise<TableHead> =>
+  // Whoever asks for the columns' names has a header.
+  tableHead(() => linesOf(text), { headerLine, mayBeNameless: true, isHeader: () => rows !== "cells" });
 
 /**
  * The rows of a table that are work, as their tasks read them; none while it is still empty.
@@ -29,13 +34,14 @@ const headOf = ({ text, headerLine }: Table): Promise<TableHead> =>
  * @throws TableError, NoText.
  */
 export async function* rowsOf(table: Table, onRead?: (notes: TableNotes) => void): AsyncGenerator<string> {
-  const rows = async function* (): AsyncGenerator<WrittenRecord> {
-    const head = await headOf(table);
+  const rows = async function* (head: TableHead): AsyncGenerator<WrittenRecord> {
     const found = yield* tableRecords(() => linesOf(table.text), head, table.allRows);
-    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed });
+    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed, form: table.rows });
   };
   try {
-    for await (const { text } of rows()) yield text;
+    const head = await headOf(table);
+    const write = rowWriter(table.rows ?? "cells", head);
+    for await (const record of rows(head)) yield write(record);
   } catch (error) {
     if (!(error instanceof TableError && error.problem.kind === "empty")) throw error;
   }

@@ -1,5 +1,6 @@
 import type { Address, AssignmentRef, Hex, JobId } from "@conun/sdk";
 import type { Ending } from "@conun/sdk/dispute";
+import type { JobView } from "@conun/sdk/history";
 
 /** CON that somebody gets for a refuted result, once a quarantine is over. */
 export interface Reward {
@@ -73,6 +74,26 @@ export function isObjectedTo(
 ): boolean {
   const isAbout = one.job === job && one.batch === Number(batch) && one.slot === slot && one.turn === turn;
   return isAbout && (one.end?.how !== "missed" || one.isRead !== true);
+}
+
+/** An account's challenges in a job. The chain has those that this browser has forgotten, and lacks those on their way. */
+export function countChallenges(
+  { id, disputes }: Pick<JobView, "id" | "disputes">,
+  kept: readonly Objection[],
+  account: Address,
+): Readonly<Record<"running" | "won" | "lost", number>> {
+  const outcomes = new Map<string, boolean | undefined>();
+  for (const { id: game, challenger, wasRight } of disputes) {
+    if (challenger === account.toLowerCase()) outcomes.set(game, wasRight);
+  }
+  for (const one of kept) {
+    if (one.job !== id || one.account !== account || one.end?.how === "missed") continue;
+    const game = one.game ?? keyOf(one);
+    outcomes.set(game, one.end?.won ?? outcomes.get(game));
+  }
+  const count = (outcome: boolean | undefined): number =>
+    [...outcomes.values()].filter((one) => one === outcome).length;
+  return { running: count(undefined), won: count(true), lost: count(false) };
 }
 
 /** Whether a reward for it is still to come. */

@@ -1,4 +1,5 @@
 import type { TriedTask } from "@conun/sdk";
+import type { RowForm } from "@conun/sdk/tables";
 import type { Inputs } from "./new-draft.ts";
 import { columnsOf } from "./new-table.ts";
 
@@ -10,6 +11,8 @@ export interface Posted {
   readonly columns?: readonly string[];
   /** What stands between the cells of those rows. The default is a comma. */
   readonly separator?: string;
+  /** How its tasks read those rows. The default is as cells. */
+  readonly rows?: RowForm;
   /** What the tasks gave that were tried before it was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
 }
@@ -17,5 +20,6 @@ export interface Posted {
 /** What tasks do not tell of the inputs that they were made of. */
 export async function namesIn(inputs: Inputs): Promise<Posted> {
   if (inputs.from === "files") return { paths: inputs.files.map(({ path }) => path) };
-  return inputs.from === "table" ? columnsOf(inputs) : {};
+  if (inputs.from !== "table") return {};
+  return { ...(await columnsOf(inputs)), ...(inputs.rows && { rows: inputs.rows }) };
 }

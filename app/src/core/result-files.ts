@@ -9,8 +9,8 @@ import {
   withAllowedNames,
 } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
+import { type Caveat, suffixOf } from "./caveats.ts";
 import { contentOf } from "./outputs.ts";
-import { SUSPECT_SUFFIX } from "./suspects.ts";
 
 /** Endings by which a double click opens a picture. */
 const ENDINGS: Readonly<Record<string, string>> = {
@@ -47,7 +47,7 @@ export const noteOf = (task: number, tasks: number, text: string): [string, Uint
 
 /**
  * What a task gave, as files: one, or a folder where it left files. What a task wrote before it failed is not taken for a
- * result: its name says so, as does that of a suspect result.
+ * result: its name says so, as does that of a result with a caveat.
  *
  * @param path Of the file that was its input.
  * @param isForLinux Otherwise names that Windows or macOS forbid are changed. A note beside the folder lists all changes.
@@ -56,10 +56,10 @@ export function filesOf(
   { index, output, kind, code }: Pick<TaskResult, "index" | "output" | "kind" | "code">,
   tasks: number,
   path?: string,
-  isSuspect = false,
+  caveat?: Caveat,
   isForLinux = false,
 ): [string, Uint8Array][] {
-  const suffix = (kind === "trapped" || code !== 0 ? ".failed" : "") + (isSuspect ? SUSPECT_SUFFIX : "");
+  const suffix = (kind === "trapped" || code !== 0 ? ".failed" : "") + suffixOf(caveat);
   const rules = isForLinux ? ZIP_ON_LINUX : PORTABLE_NAMES;
   const { stdout, ...given } = splitOutput(output);
   const allowed = withAllowedNames(given, rules);

@@ -1,4 +1,4 @@
-import { ResultColumns, rowCells } from "@conun/sdk/tables";
+import { cellsOfInput, ResultColumns } from "@conun/sdk/tables";
 import type { Output } from "./outputs.ts";
 import type { Posted } from "./posted.ts";
 
@@ -55,10 +55,12 @@ export class ResultTable {
 
   /** The next task. @param warning Goes before any other remark in each of its rows. */
   add(task: number, input: string, output: Output | undefined, warning?: string): void {
-    const { paths, columns, separator = "," } = this.#posted;
+    const { paths, columns, separator = ",", rows = "cells" } = this.#posted;
     const { missing, elsewhere, ending } = this.#words;
     const asked =
-      columns === undefined ? [paths?.[task] ?? input.slice(0, MOST_LETTERS).trimEnd()] : rowCells(input, separator);
+      columns === undefined
+        ? [paths?.[task] ?? input.slice(0, MOST_LETTERS).trimEnd()]
+        : cellsOfInput(input, rows, { columns, separator });
     const printed = output?.printed;
     const text = printed?.kind === "text" && !printed.isCut ? printed.text : undefined;
     const isResult = output?.ending === "well";

@@ -11,9 +11,6 @@ export interface Suspects {
   readonly tasks: ReadonlySet<number>;
 }
 
-/** Is part of the name of a saved file that holds a suspect result. */
-export const SUSPECT_SUFFIX = ".suspect";
-
 /** @param matched Tasks that the reader has recomputed one by one, with the same result. */
 export function suspectsOf(
   job: Pick<JobView, "batches" | "tasks" | "batchSize">,

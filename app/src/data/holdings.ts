@@ -3,6 +3,7 @@ import type { Deposit, Holdings, JobMoney } from "../core/holdings.ts";
 import { reader } from "./conun.ts";
 import { either, graph } from "./graph.ts";
 import { network } from "./network.ts";
+import { readChannelCon } from "./pay/channel-con.ts";
 import { readRefutations } from "./refutations.ts";
 import { registryLog } from "./registry-log.ts";
 
@@ -21,7 +22,7 @@ interface Numbers {
 export async function readHoldings(address: Address, signal: AbortSignal): Promise<Holdings> {
   const [conun, sdk] = await Promise.all([reader(), import("@conun/sdk")]);
   const { client } = conun;
-  const [free, earned, prepaid, coins, head, jobs, deposit, refutations] = await Promise.all([
+  const [free, earned, prepaid, coins, head, jobs, deposit, refutations, channels] = await Promise.all([
     sdk.getBalance(client, { address, signal }),
     sdk.getCredit(client, { owner: address, signal }),
     sdk.getPrepaid(client, { requester: address, signal }),
@@ -30,11 +31,12 @@ export async function readHoldings(address: Address, signal: AbortSignal): Promi
     conun.history.jobs({ requester: address, first: MOST_JOBS, signal }),
     readDeposit(client, address, signal),
     readRefutations(client, address, signal),
+    readChannelCon(client, address, signal),
   ]);
   const now = head?.timestamp ?? 0;
   const open = jobs.jobs.filter(({ funded, spent, refunded }) => funded > spent + refunded).slice(0, MOST_OPEN);
   const money = await Promise.all(open.map((job) => moneyOf(client, job, now, signal)));
-  return { free, earned, prepaid, coins, now, deposit, refutations, jobs: money };
+  return { free, channels, earned, prepaid, coins, now, deposit, refutations, jobs: money };
 }
 
 async function readDeposit(client: Client, owner: Address, signal: AbortSignal): Promise<Deposit> {

@@ -33,7 +33,8 @@ export async function checkJob(
 ): Promise<void> {
   const [corrected, confirmed] = [new Map(before.corrected), new Set(before.confirmed)];
   const [cut, reposted] = [new Set(before.cut), new Map(before.reposted)];
-  let findings: Findings = { ...before, corrected, confirmed, cut, reposted, isOver: false };
+  const [failed, roots] = [new Set(before.failed), new Set(before.roots)];
+  let findings: Findings = { ...before, corrected, confirmed, cut, reposted, failed, roots, isOver: false };
   let trouble: unknown;
   const learn = (more: Partial<Findings>): void => {
     findings = { ...findings, ...more };
@@ -43,6 +44,9 @@ export async function checkJob(
     const { index, check, repost } = result;
     if (result.trap === "outOfSteps") cut.add(index);
     else cut.delete(index);
+    if (result.kind === "trapped" || result.code !== 0) failed.add(index);
+    else failed.delete(index);
+    roots.add(result.root);
     if (repost !== undefined) reposted.set(index, { ended: endedOf(result), shown: outputOf(result) });
     else if (check === "corrected") corrected.set(index, { ended: endedOf(result), shown: outputOf(result) });
     if (check === "recomputed") confirmed.add(index);
@@ -59,9 +63,9 @@ export async function checkJob(
         ),
       });
     if (event.type !== "checks") return;
-    const { results, recomputed, unchecked, segments, depth } = event.checks;
+    const { results, recomputed, unchecked, segments, depth, isComplete } = event.checks;
     trouble = event.checks.trouble;
-    learn({ progress: { results, recomputed, unchecked, ...(segments && { segments }), ...(depth && { depth }) } });
+    learn({ progress: { results, recomputed, unchecked, depth, isComplete, ...(segments && { segments }) } });
   };
   const onConfirmed = (tasks: readonly number[]): void => {
     for (const task of tasks) confirmed.add(task);

@@ -9,8 +9,20 @@ import { jobHandle } from "./job-handle.ts";
 
 /** What is known of a batch's outputs. */
 export type BatchOutputs = { readonly outputs: readonly Output[] } | { readonly error: unknown };
-/** Why a batch's outputs are missing: they cannot be had yet, or a long task is still at work. */
-export type Delay = "notHere" | "continues";
+/** Why an output is missing: it cannot be had yet, a long task is still at work, or a wrong one is being replaced. */
+export type Delay = "notHere" | "continues" | "correcting";
+
+/** By job, the tasks that did not end well, among those whose outputs were looked at. */
+export const seenFailures = signal<ReadonlyMap<string, ReadonlySet<number>>>(new Map());
+
+function noteFailures(job: string, outputs: readonly Output[]): void {
+  const failed = new Set(seenFailures.peek().get(job));
+  for (const { task, ending } of outputs) {
+    if (ending === "well") failed.delete(task);
+    else failed.add(task);
+  }
+  seenFailures.value = new Map(seenFailures.peek()).set(job, failed);
+}
 
 export function delayOf(known: BatchOutputs | undefined): Delay | undefined {
   if (known === undefined || !("error" in known)) return undefined;
@@ -72,6 +84,7 @@ class Shelf {
     let found: BatchOutputs;
     try {
       found = { outputs: await load(this.#job, batch, signal) };
+      noteFailures(this.#job.id, found.outputs);
     } catch (error) {
       found = { error };
       setTimeout(() => {

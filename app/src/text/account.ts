@@ -1,7 +1,5 @@
 import { texts } from "./language.ts";
 
-const some = (n: string, one: string): string => (n === "1" ? `1 ${one}` : `${n} ${one}s`);
-
 /** Words of an account's page. */
 export const accountWords = texts({
   en: {
@@ -16,8 +14,8 @@ export const accountWords = texts({
     spent: "Paid for results",
     deposit: "Stake",
     earned: "Earned",
-    accepted: "Final results",
-    refuted: "Proved wrong",
+    accepted: "Final batches",
+    refuted: "Batches proved wrong",
 
     jobs: "Jobs it posted",
     jobsMore: (n: string) => `The newest ${n} are shown.`,
@@ -32,7 +30,7 @@ export const accountWords = texts({
     day: "by the day",
     month: "by the month",
     now: "now",
-    wrongThen: (n: string) => `${some(n, "result")} proved wrong`,
+    wrongThen: (n: string) => `${n} ${n === "1" ? "batch" : "batches"} proved wrong`,
     marks: "Results proved wrong",
 
     mistakes: "Rejected results",
@@ -69,8 +67,8 @@ export const accountWords = texts({
     spent: "결과 값으로 쓴 돈",
     deposit: "보증금",
     earned: "번 돈",
-    accepted: "확정된 결과",
-    refuted: "오류 증명됨",
+    accepted: "확정된 묶음",
+    refuted: "오류가 증명된 묶음",
 
     jobs: "맡긴 작업",
     jobsMore: (n: string) => `최근 ${n}개만 보여 줍니다.`,
@@ -85,7 +83,7 @@ export const accountWords = texts({
     day: "일별",
     month: "월별",
     now: "지금",
-    wrongThen: (n: string) => `결과 ${n}개 오류 증명됨`,
+    wrongThen: (n: string) => `묶음 ${n}개 오류 증명됨`,
     marks: "오류가 증명된 결과",
 
     mistakes: "인정되지 않은 결과",

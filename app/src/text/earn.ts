@@ -62,7 +62,7 @@ export const earnWords = texts({
     playMoney: "On this network, CON is a free test token.",
     realMoney: "The page shows where to send CON, and the native token for network fees.",
     stake:
-      "Some of your CON becomes your stake, a guarantee for your results. Before you confirm, the page shows how much you can lose, and how.",
+      "Stake only on a computer that stays on, because switching it off can cost stake. Some of your CON becomes your stake, a guarantee for your results. Before you confirm, the page shows how much you can lose, and how.",
     cafe: "In a café, do this on one computer that is always on. Its page prints instructions with the join code for the other PCs. If the firewall asks, allow private networks.",
     firstTitle: "Get your first CON",
     first:
@@ -72,7 +72,7 @@ export const earnWords = texts({
     sourceTitle: "Install from source, on any system",
     getIt: "Get the source code. You need Git and Node 20 or newer; the first command that you run installs the rest.",
     noSource: "Replace ADDRESS with the URL of the CONUN repository. Ask this site's operator for it.",
-    picture: (count: string) => `The last ${count} results on the market`,
+    picture: (count: string) => `The last ${count} batches on the market`,
     pictureNote: "Each dot is a result that a worker submitted. Each job has its own colour.",
     phonesTitle: "With your phones",
     phonesHow: "Terminal instructions",
@@ -144,7 +144,7 @@ export const earnWords = texts({
     playMoney: "이 네트워크의 CON은 연습용 돈이라 비용이 들지 않습니다.",
     realMoney: "CON과 수수료용 코인을 보낼 주소도 알려 줍니다.",
     stake:
-      "CON 일부를 보증금으로 맡기며, 바르게 계산하면 그대로 남습니다. 무엇 때문에 얼마까지 잃을 수 있는지는 동의하기 전에 알려 줍니다.",
+      "컴퓨터를 끄면 보증금을 잃을 수 있으니 늘 켜 두는 컴퓨터에서만 맡기세요. CON 일부를 보증금으로 맡기며, 바르게 계산하면 그대로 남습니다. 무엇 때문에 얼마까지 잃을 수 있는지는 동의하기 전에 알려 줍니다.",
     cafe: "PC방이라면 늘 켜 두는 카운터 컴퓨터에서만 하세요. 그 페이지에서 좌석을 연결하는 안내문을 인쇄할 수 있습니다. 방화벽이 물으면 개인 네트워크를 허용하세요.",
     firstTitle: "첫 CON 받기",
     first:
@@ -154,7 +154,7 @@ export const earnWords = texts({
     sourceTitle: "터미널에서 소스로 시작하기(모든 운영체제)",
     getIt: "프로그램을 받으세요. Git과 Node 20 이상이 필요하고, 나머지는 첫 명령이 설치합니다.",
     noSource: "ADDRESS는 CONUN 저장소의 주소입니다. 이 페이지의 운영자에게 물어보세요.",
-    picture: (count: string) => `시장의 최근 결과 ${count}개`,
+    picture: (count: string) => `시장의 최근 묶음 ${count}개`,
     pictureNote: "점 하나가 이 시장의 컴퓨터가 낸 결과 하나입니다. 색은 작업을 나타냅니다.",
     phonesTitle: "내 휴대폰으로",
     phonesHow: "터미널에서 하는 방법",

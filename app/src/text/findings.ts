@@ -7,6 +7,12 @@ export const findingWords = texts({
     waiting: "While this page is open, it spot-checks each worker's results by recomputing some of them.",
     computed: (some: string, all: string) => `This browser has recomputed ${some} of the ${all} tasks.`,
     sound: "It has found no wrong result.",
+    pending: "The checks are not finished.",
+    submitted: (some: string, all: string) =>
+      `Workers have submitted ${some} of ${all} results. The checks are not finished.`,
+    uncheckedFiles:
+      "Until this browser has finished its checks, some results may be wrong. Downloads mark them with “unchecked” in the file name, and in the table's remark column.",
+    uncheckedRemark: "unchecked: the checks were not finished",
     segments: (some: string, all: string, here: string) =>
       `A second owner has confirmed ${some} of ${all} segments, and this browser has recomputed ${here}.`,
     unchecked: (n: string) => `Results that arrived while it could not check: ${n}.`,
@@ -50,6 +56,12 @@ export const findingWords = texts({
     waiting: "이 페이지가 열려 있는 동안 컴퓨터마다 결과 일부를 다시 계산합니다.",
     computed: (some: string, all: string) => `일감 ${all}개 중 ${some}개를 이 브라우저가 직접 계산했습니다.`,
     sound: "틀린 결과는 발견되지 않았습니다.",
+    pending: "검사가 아직 끝나지 않았습니다.",
+    submitted: (some: string, all: string) =>
+      `결과 ${all}개 중 ${some}개가 제출되었습니다. 검사가 아직 끝나지 않았습니다.`,
+    uncheckedFiles:
+      "이 브라우저가 검사를 마치기 전에는 틀린 결과가 있을 수 있습니다. 내려받는 파일의 이름에는 ‘unchecked’가 붙고, 표의 비고 칸에도 표시됩니다.",
+    uncheckedRemark: "검사 전: 검사가 끝나기 전에 내려받은 결과",
     segments: (some: string, all: string, here: string) =>
       `구간 ${all}개 중 ${some}개를 다른 소유자가 확인했고, ${here}개를 이 브라우저가 직접 계산했습니다.`,
     unchecked: (n: string) => `계산할 수 없는 동안 들어온 결과는 ${n}개입니다.`,

@@ -15,7 +15,12 @@ export const jobWords = texts({
     done: (all: string) => `All ${all} results are here and final.`,
     partly: (done: string, all: string) =>
       `${done} of ${all} results are final. Workers delivered no accepted result for the rest; the requester may have computed it locally.`,
+    partlyStopped: (done: string, all: string) => `${done} of ${all} results are final.`,
     nothing: "This job ended without a result.",
+    stopped: "Its requester stopped this job.",
+    allEnded: (all: string) => `All ${all} tasks have ended.`,
+    failed: (n: number, text: string) => `${text} ${one(n, "task")} failed.`,
+    failedAtLeast: (n: number, text: string) => `At least ${text} ${one(n, "task")} failed.`,
     payAt: (when: string) => `They become final ${when}, unless one is proved wrong. Then the workers are paid.`,
     payNow: "They are final now, and the workers are being paid.",
     payByVote: (when: string) => `They become final ${when}. Then the workers are paid.`,
@@ -42,6 +47,7 @@ export const jobWords = texts({
     table: "Table of results",
     onItsWay: "on its way",
     notHere: "The data is not available yet. Retrying automatically.",
+    correcting: "The submitted result was wrong. This browser has yet to compute the correct one.",
     continues: "The task has saved a checkpoint, and continues in another job.",
     longCommands:
       "To add budget to these long tasks or to stop them, their requester runs conun job fund or conun job cancel with the id of this job.",
@@ -155,7 +161,12 @@ export const jobWords = texts({
     done: (all: string) => `결과 ${all}개가 모두 나와 확정되었습니다.`,
     partly: (done: string, all: string) =>
       `결과 ${all}개 중 ${done}개가 확정되었습니다. 나머지는 채택된 결과가 없으며, 요청자가 직접 계산했을 수 있습니다.`,
+    partlyStopped: (done: string, all: string) => `결과 ${all}개 중 ${done}개가 확정되었습니다.`,
     nothing: "이 작업은 결과 없이 끝났습니다.",
+    stopped: "요청자가 이 작업을 멈췄습니다.",
+    allEnded: (all: string) => `일감 ${all}개가 모두 끝났습니다.`,
+    failed: (_: number, text: string) => `일감 ${text}개가 실패했습니다.`,
+    failedAtLeast: (_: number, text: string) => `적어도 일감 ${text}개가 실패했습니다.`,
     payAt: (when: string) => `틀렸다고 증명한 사람이 없으면 ${when} 확정되고, 컴퓨터들이 보수를 받습니다.`,
     payNow: "이제 확정되어 컴퓨터들이 보수를 받고 있습니다.",
     payByVote: (when: string) => `${when} 확정되고, 컴퓨터들이 보수를 받습니다.`,
@@ -182,6 +193,7 @@ export const jobWords = texts({
     table: "결과 표",
     onItsWay: "오는 중",
     notHere: "아직 데이터를 받지 못했습니다. 자동으로 다시 요청합니다.",
+    correcting: "제출된 결과가 틀렸습니다. 올바른 결과는 이 브라우저가 아직 계산하지 못했습니다.",
     continues: "체크포인트를 저장했으며, 다른 작업에서 이어서 계산합니다.",
     longCommands:
       "이 긴 일감에 예산을 더하거나 멈추려면, 요청자가 이 작업의 ID로 conun job fund 또는 conun job cancel을 실행하세요.",

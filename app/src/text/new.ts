@@ -91,11 +91,17 @@ export const newWords = texts({
     noEngineHint: (name: string) =>
       `Run "conun program pack ${name} --out program.wasm" on your own machine, then drop the resulting file here. JavaScript runs without this step.`,
     wrongSetting: (name: string) => `The value for "${name}" is not valid.`,
+    enterAmount: "Enter an amount such as 12.5.",
+    enterWhole: "Enter a whole number, in digits only.",
+    enterWholeIn: (min: string, max: string) => `Enter a whole number from ${min} to ${max}.`,
+    enterNumberIn: (min: string, max: string) => `Enter a number from ${min} to ${max}.`,
     inputTooLarge: (path: string, most: string) =>
       `${path} is too large. An input can be at most ${most}; split it into several.`,
     dataTooLarge: (most: string) => `These files are too large. Together they can be at most ${most}.`,
     codeTooLarge: (most: string) => `This program is too large. It can be at most ${most}.`,
-    noText: "This is not a text file, so it cannot be split into lines. Add it as a file input instead.",
+    noText: "This file is not UTF-8 text. It may be in another encoding, such as Windows-1252 or cp949.",
+    noTextHint:
+      "In Excel, save it as “CSV UTF-8”; in a text editor, choose the encoding UTF-8. Then load it again. Only if it is not text at all, choose “Files”.",
     noRoom: "This browser does not have enough memory for this job. Post it from the command line with conun job map.",
     notRunnable: (name: string) =>
       `${name} is not a program. Scripts end in .js, .ts, .py or .rb, and programs end in .wasm.`,
@@ -129,9 +135,15 @@ export const newWords = texts({
     allChecks: "Every result",
     checksNote: (time: string) =>
       `This browser recomputes them for free while the job's page is open: at least ${time}.`,
+    auditedChecksNote: (time: string) =>
+      `Audits count as checks. This browser recomputes the rest for free while the job's page is open: up to ${time} for each worker.`,
+    audits: "Audits",
+    auditsValue: (share: string) => `${share} of the batches`,
+    auditsNote: "A second worker computes these again. The price includes them.",
     judge: "Checked by",
     anyone: "Anyone",
-    anyoneNote: "Anyone who proves a result wrong is rewarded from its worker's stake.",
+    anyoneNote:
+      "Anyone who proves a result wrong is rewarded from its worker's stake. With an unlocked pocket wallet, the job's page challenges wrong results by itself, until that has cost as much as the budget.",
     agree: (count: string) => `${count} workers`,
     agreeNote: "Workers must agree on the result. A colluding majority can get a wrong result accepted.",
     nobody: "Nobody",
@@ -278,11 +290,17 @@ export const newWords = texts({
     noEngineHint: (name: string) =>
       `내 컴퓨터에서 "conun program pack ${name} --out program.wasm"을 실행하면 프로그램 파일이 만들어집니다. 그 파일을 여기에 놓으세요. JavaScript 스크립트는 바로 실행됩니다.`,
     wrongSetting: (name: string) => `"${name}"에 쓸 수 없는 값입니다.`,
+    enterAmount: "12.5처럼 금액을 적어 주세요.",
+    enterWhole: "숫자만으로 된 정수를 적어 주세요.",
+    enterWholeIn: (min: string, max: string) => `${min} 이상 ${max} 이하의 정수를 적어 주세요.`,
+    enterNumberIn: (min: string, max: string) => `${min} 이상 ${max} 이하의 수를 적어 주세요.`,
     inputTooLarge: (path: string, most: string) =>
       `${path} 파일이 너무 큽니다. 입력 하나는 ${most}까지입니다. 여러 개로 나누세요.`,
     dataTooLarge: (most: string) => `파일이 너무 큽니다. 모두 합쳐 ${most}까지 가능합니다.`,
     codeTooLarge: (most: string) => `프로그램이 너무 큽니다. ${most}까지 가능합니다.`,
-    noText: "텍스트 파일이 아니어서 줄이 없습니다. 파일 입력으로 주세요.",
+    noText: "UTF-8 텍스트가 아닙니다. cp949나 Windows-1252 같은 다른 인코딩일 수 있습니다.",
+    noTextHint:
+      "엑셀에서는 ‘CSV UTF-8’로, 텍스트 편집기에서는 UTF-8 인코딩으로 저장한 뒤 다시 가져오세요. 텍스트가 아닌 파일일 때만 ‘파일’을 고르세요.",
     noRoom: "이 브라우저의 메모리가 부족합니다. 명령줄에서는 올릴 수 있습니다: conun job map",
     notRunnable: (name: string) =>
       `실행할 수 없는 파일입니다: ${name}. 스크립트는 .js, .ts, .py, .rb로, 프로그램은 .wasm으로 끝납니다.`,
@@ -315,9 +333,15 @@ export const newWords = texts({
     allChecks: "모든 결과",
     checksNote: (time: string) =>
       `작업 페이지가 열려 있는 동안 이 브라우저가 무료로 다시 계산합니다. 최소 ${time} 걸립니다.`,
+    auditedChecksNote: (time: string) =>
+      `점검도 검사로 셉니다. 나머지는 작업 페이지가 열려 있는 동안 이 브라우저가 무료로 다시 계산합니다. 컴퓨터마다 최대 ${time} 걸립니다.`,
+    audits: "점검",
+    auditsValue: (share: string) => `묶음의 ${share}`,
+    auditsNote: "다른 컴퓨터가 이만큼을 한 번 더 계산합니다. 비용에 포함되어 있습니다.",
     judge: "결과 검증",
     anyone: "누구나",
-    anyoneNote: "틀린 결과를 찾은 사람은 그 결과를 낸 쪽에서 보상을 받습니다.",
+    anyoneNote:
+      "틀린 결과를 찾은 사람은 그 결과를 낸 쪽에서 보상을 받습니다. 주머니가 열려 있으면 작업 페이지가 예산만큼의 비용 안에서 스스로 이의를 제기합니다.",
     agree: (count: string) => `컴퓨터 ${count}대`,
     agreeNote: "서로 같은 결과가 나와야 합니다. 과반수가 담합하면 틀린 결과가 확정될 수 있습니다.",
     nobody: "없음",

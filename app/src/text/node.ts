@@ -9,6 +9,7 @@ export const nodeWords = texts({
     terms: (share: number, held: number, days: number) =>
       `The coordinator keeps ${share}% of the pay. Of your part, ${held}% is held back for ${days} days. A wrong result forfeits everything unpaid.`,
     payout: (least: string, interval: string) => `Once ${least} CON is due, it is paid within ${interval}.`,
+    payoutOfAll: (interval: string) => `What is due is paid within ${interval}, however small.`,
     outlook: (pay: string, busy: number) =>
       `In the last hour, a new thread earned about ${pay} CON, and had work ${busy}% of the time.`,
     computing: "Computing",
@@ -36,6 +37,7 @@ export const nodeWords = texts({
     terms: (share: number, held: number, days: number) =>
       `코디네이터가 보수의 ${share}%를 가져갑니다. 내 몫의 ${held}%는 ${days}일 동안 보류됩니다. 틀린 결과를 내면 지급되지 않은 금액을 모두 잃습니다.`,
     payout: (least: string, interval: string) => `지급 예정 금액이 ${least} CON이 되면 ${interval} 안에 받습니다.`,
+    payoutOfAll: (interval: string) => `지급 예정 금액은 아무리 적어도 ${interval} 안에 받습니다.`,
     outlook: (pay: string, busy: number) =>
       `지난 한 시간 동안 새 스레드 하나는 약 ${pay} CON을 벌었고, 그중 ${busy}%의 시간에 일감이 있었습니다.`,
     computing: "계산 중",

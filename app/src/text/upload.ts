@@ -23,6 +23,8 @@ export const uploadWords = texts({
       count === 1
         ? `${first} replaced an earlier file with the same name.`
         : `${first} and ${count - 1} more replaced earlier files with the same names.`,
+    nameTaken: (count: number, first: string) =>
+      `No files were added, because inputs need different names: ${first}${count === 1 ? "" : ` and ${count - 1} more`} would be there twice. Remove the earlier files, or add one folder that contains both sets.`,
     unreadable: "Some of the dropped files cannot be read, so none were added.",
   },
   ko: {
@@ -44,6 +46,8 @@ export const uploadWords = texts({
 
     overwritten: (count: number, first: string) =>
       `이름이 같은 기존 파일을 새 파일로 바꿨습니다: ${first}${count === 1 ? "" : ` 외 ${count - 1}개`}`,
+    nameTaken: (count: number, first: string) =>
+      `입력 파일의 이름이 겹쳐 아무것도 추가하지 않았습니다: ${first}${count === 1 ? "" : ` 외 ${count - 1}개`}. 기존 파일을 지우거나, 두 묶음이 모두 든 폴더 하나를 추가하세요.`,
     unreadable: "끌어다 놓은 파일 중 읽을 수 없는 것이 있어 아무것도 추가하지 않았습니다.",
   },
 });

@@ -1,6 +1,6 @@
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { parseAmount } from "../core/amounts.ts";
+import { isAmbiguous, parseAmount } from "../core/amounts.ts";
 import { meWords as t } from "../text/me.ts";
 import { Field } from "./field.tsx";
 import "./wallet.css";
@@ -14,10 +14,13 @@ export interface Stock {
   readonly coin: string;
 }
 
+/** Why a text is not read as an amount. */
+export const amountProblem = (text: string): string => (isAmbiguous(text) ? t.amountAmbiguous : t.amountWrong);
+
 /** The wei that a text stands for, or what is wrong with it as a text. */
 export function readAmount(text: string, most?: Stock): bigint | string {
   const amount = parseAmount(text) ?? 0n;
-  if (amount === 0n) return t.amountWrong;
+  if (amount === 0n) return amountProblem(text);
   return most !== undefined && amount > most.wei ? t.amountMuch(`${most.text} ${most.coin}`) : amount;
 }
 

@@ -79,6 +79,8 @@ function Dialog<T>({ approval, conun, run, answer, close }: DialogProps<T>): JSX
       step.value = "asking";
     }
   };
+  // Another try would be a second transaction, and nothing can cancel the first.
+  const mayArrive = failed.value?.outcome === "perhapsSent";
   const working = account.value?.kind === "browser" ? t.confirmIn(account.value.name) : t.working;
   const said = { asking: failed.value && t[failed.value.outcome], running: working, sent: t.onItsWay }[step.value];
   return (
@@ -89,11 +91,13 @@ function Dialog<T>({ approval, conun, run, answer, close }: DialogProps<T>): JSX
       {failed.value === undefined ? null : <Trouble error={failed.value.cause} />}
       <div role="status">{said === undefined ? null : <p>{said}</p>}</div>
       <div class="actions">
-        <button type="button" class="button" disabled={step.value !== "asking"} onClick={() => void start()}>
-          {failed.value === undefined ? act : common.retry}
-        </button>
+        {mayArrive ? null : (
+          <button type="button" class="button" disabled={step.value !== "asking"} onClick={() => void start()}>
+            {failed.value === undefined ? act : common.retry}
+          </button>
+        )}
         <button type="button" class="button quiet" onClick={close}>
-          {step.value === "asking" ? common.cancel : common.close}
+          {step.value === "asking" && !mayArrive ? common.cancel : common.close}
         </button>
       </div>
     </>

@@ -8,7 +8,7 @@ import { HEADING } from "./modal.tsx";
 export interface FormProps {
   readonly title: string;
   readonly act: string;
-  /** What is said while it runs. */
+  /** What is said while it runs. Closing the dialog then does not undo it, so the button does not say "Cancel". */
   readonly busy?: string;
   /** Throws what the reader should see. */
   readonly run: () => Promise<void> | void;
@@ -46,7 +46,7 @@ export function Form({ title, act, busy, run, close, children }: FormProps): JSX
           {act}
         </button>
         <button type="button" class="button quiet" onClick={close}>
-          {common.cancel}
+          {running.value && busy !== undefined ? common.close : common.cancel}
         </button>
       </div>
     </form>

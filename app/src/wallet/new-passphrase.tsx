@@ -13,7 +13,7 @@ export interface NewPassphrase {
 }
 
 /** A passphrase that somebody chooses: typed twice, and seen if they want, for a slip would lock them out. */
-export function useNewPassphrase(): NewPassphrase {
+export function useNewPassphrase(note = t.newPassphraseNote): NewPassphrase {
   const first = useSignal("");
   const second = useSignal("");
   const isShown = useSignal(false);
@@ -35,7 +35,7 @@ export function useNewPassphrase(): NewPassphrase {
       <>
         <Field
           label={t.newPassphrase}
-          note={t.newPassphraseNote}
+          note={note}
           wrong={tried.value && isShort() ? t.short : undefined}
           {...typed(first)}
         />

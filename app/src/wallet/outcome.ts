@@ -16,7 +16,8 @@ export function outcomeOf(events: readonly Pick<TxStatusEvent, "type">[], error:
   const last = events.at(-1)?.type;
   if (last === "reverted") return "refused";
   const { code } = (error ?? {}) as { readonly code?: unknown };
-  if (isWallet && SILENT.has(code)) return "perhapsSent";
+  // After a confirmed transaction, silence may have hit only the reading of its outcome.
+  if ((isWallet || last === "confirmed") && SILENT.has(code)) return "perhapsSent";
   if (last === undefined) return "notSent";
   if (last === "confirmed") return "partly";
   return events.some(({ type }) => type === "sent") ? "perhapsSent" : "notSent";

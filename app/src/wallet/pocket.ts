@@ -2,6 +2,7 @@ import type { Address } from "@conun/sdk";
 import { signal } from "@preact/signals";
 import type { HDNodeWallet, Wallet } from "ethers";
 import { createStore, del, get, set, values } from "idb-keyval";
+import { decrypt, type Encrypted, encrypt } from "../browser/cipher.ts";
 import { askForPersistence } from "../data/persistence.ts";
 import { Gone } from "./failure.ts";
 
@@ -29,7 +30,24 @@ const setOpen = (address: Address, key: Key): void => {
   open.value = new Map(open.value).set(address, key);
 };
 
-export const listPockets = (): Promise<readonly Pocket[]> => values<Pocket>(store);
+type StoredPocket = Omit<Pocket, "keystore"> & { readonly keystore: Encrypted };
+
+const needsNoPassphrase = ({ trial, node }: StoredPocket): boolean => trial === true || node === true;
+
+async function write(pocket: Pocket): Promise<void> {
+  const keystore = needsNoPassphrase(pocket) ? await encrypt(pocket.keystore) : pocket.keystore;
+  await set(pocket.address, { ...pocket, keystore }, store);
+}
+
+/** Also encrypts a pocket without a passphrase that an earlier release stored. */
+async function read(stored: StoredPocket): Promise<Pocket> {
+  const pocket = { ...stored, keystore: await decrypt(stored.keystore) };
+  if (needsNoPassphrase(stored) && typeof stored.keystore === "string") await write(pocket);
+  return pocket;
+}
+
+export const listPockets = async (): Promise<readonly Pocket[]> =>
+  Promise.all((await values<StoredPocket>(store)).map(read));
 /** Whether payments take no passphrase right now. */
 export const isOpen = (address: Address): boolean => open.value.has(address);
 export function lockPockets(): void {
@@ -38,9 +56,9 @@ export function lockPockets(): void {
 
 /** Throws a Gone if the browser has no such pocket. */
 export async function findPocket(address: string): Promise<Pocket> {
-  const pocket = await get<Pocket>(address, store);
+  const pocket = await get<StoredPocket>(address, store);
   if (pocket === undefined) throw new Gone("POCKET_GONE");
-  return pocket;
+  return read(pocket);
 }
 
 export async function removePocket(address: Address): Promise<void> {
@@ -53,7 +71,7 @@ export async function openKey(address: Address): Promise<Key | undefined> {
   const known = open.value.get(address);
   if (known !== undefined) return known;
   const pocket = await findPocket(address);
-  return pocket.trial === true || pocket.node === true ? unlock(pocket, "") : undefined;
+  return needsNoPassphrase(pocket) ? unlock(pocket, "") : undefined;
 }
 
 /** Opens a pocket for as long as the page is open. Throws if the passphrase is another one. */
@@ -94,7 +112,7 @@ export async function seal(key: Key, passphrase: string): Promise<Pocket> {
 
 /** Keeps a pocket in this browser, opened. */
 export async function keep(pocket: Pocket, key: Key): Promise<void> {
-  await set(pocket.address, pocket, store);
+  await write(pocket);
   askForPersistence();
   setOpen(pocket.address, key);
 }

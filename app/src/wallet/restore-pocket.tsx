@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useId } from "preact/hooks";
+import { useId, useRef } from "preact/hooks";
 import { pocketWords as t } from "../text/wallet-pocket.ts";
 import { use } from "./connection.ts";
 import { Field } from "./field.tsx";
@@ -21,6 +21,7 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
   const chosen = useNewPassphrase();
   const wrong = useSignal<{ readonly words?: string; readonly file?: string; readonly passphrase?: string }>({});
   const id = useId();
+  const chooser = useRef<HTMLInputElement>(null);
   const read = async (): Promise<Key | undefined> => {
     if (file.value === undefined) {
       const key = await keyOfWords(words.value);
@@ -67,6 +68,10 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
           aria-invalid={wrong.value.words !== undefined}
           onInput={(event) => {
             words.value = event.currentTarget.value;
+            // What was entered last counts.
+            file.value = undefined;
+            wrong.value = {};
+            if (chooser.current !== null) chooser.current.value = "";
           }}
         />
         {wrong.value.words === undefined ? null : (
@@ -78,6 +83,7 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
       <div class="field">
         <label for={`${id}-file`}>{t.orFile}</label>
         <input
+          ref={chooser}
           id={`${id}-file`}
           type="file"
           accept=".json,application/json"

@@ -14,6 +14,20 @@ const PRIMES = await readFile(new URL("../../../examples/primes/primes.wasm", im
 /** Bounds, and the primes below each; whoever reads half of a bound finds fewer. */
 const ROWS = ["1000,168", "2000,303", "3000,430"];
 
+async function download(page, name) {
+  const saving = page.waitForEvent("download");
+  await page.getByRole("button", { name }).click();
+  return [(await saving).suggestedFilename(), await readFile(await (await saving).path())];
+}
+const rowsOf = (table) => String(table).split("\r\n").slice(1, -1);
+
+/** Keeps the page from loading a script until the returned function is called, as a slow device would. */
+async function holdBack(page, script) {
+  const { promise, resolve } = Promise.withResolvers();
+  await page.context().route(script, (route) => promise.then(() => route.continue()));
+  return resolve;
+}
+
 describe("a job that a liar works on, in a real browser", function () {
   this.timeout(300_000);
   const stage = new AsyncDisposableStack();
@@ -49,12 +63,6 @@ describe("a job that a liar works on, in a real browser", function () {
     await job.challenge(await job.contestable(await job.recheck(0)));
 
     const { page, errors } = await visit(`${app.url}#/job/${job.id}`, { width: 390 });
-    const download = async (name) => {
-      const saving = page.waitForEvent("download");
-      await page.getByRole("button", { name }).click();
-      return [(await saving).suggestedFilename(), await readFile(await (await saving).path())];
-    };
-    const rowsOf = (table) => String(table).split("\r\n").slice(1, -1);
     await page
       .locator(".job-state", { hasText: "2 of 3 results are here. 2 results are suspect and may be wrong." })
       .waitFor();
@@ -63,10 +71,10 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.locator(".job-timeline").getByRole("img", { name: "computed 2, proved wrong 1" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).to.be.at.most(390);
-    const [name, table] = await download("Download as one table");
+    const [name, table] = await download(page, "Download as one table");
     expect(name).to.match(/\.suspect\.csv$/);
     expect(rowsOf(table).map((row) => row.includes("suspect"))).to.deep.equal([false, true, true]);
-    const [, archive] = await download("Download all files");
+    const [, archive] = await download(page, "Download all files");
     expect(Object.keys(unzipSync(archive))).to.deep.equal(["1.txt.suspect", "2.txt.suspect"]);
     await page.locator(".answers .line").first().click();
     await page.locator("dialog").getByText("This result may be wrong").waitFor();
@@ -75,16 +83,17 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.getByRole("button", { name: "Recompute the suspect results" }).click();
     await page.locator(".answers .line", { hasText: "430" }).waitFor();
     await page.getByText("suspect").first().waitFor({ state: "detached" });
-    const [plain, corrected] = await download("Download as one table");
+    const [plain, corrected] = await download(page, "Download as one table");
     expect(plain).not.to.include("suspect");
     expect(rowsOf(corrected).slice(1)).to.deep.equal(["2000,303,", "3000,430,"]);
     expect(errors).to.deep.equal([]);
     await page.context().close();
   });
 
-  it("has its lies found unasked, the right results in their place, and all of them refuted by one objection", async () => {
+  it("has its lies found unasked, the right results in their place, and all of them refuted without a click", async () => {
     const { page, errors } = await visit(`${app.url}#/new`, { context: { serviceWorkers: "block" } });
     const program = { name: "primes.wasm", mimeType: "application/wasm", buffer: PRIMES };
+    await page.locator(".editor textarea").waitFor();
     await page.locator("input[type=file][accept*='.wasm']").first().setInputFiles(program);
     await page.locator("[data-drop=inputs]").getByRole("radio").nth(1).check({ force: true });
     await page.locator("#new-text").fill(ROWS.map((row) => row.split(",")[0]).join("\n"));
@@ -92,27 +101,46 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.locator("#new-resolver").selectOption("proofs");
     await page.locator("#new-batch-size").fill("1");
     await page.locator("#new-window").fill("600");
-    await page.locator("#new-confidence").fill("0.99");
     await page.locator(".costs", { hasText: "Every result" }).waitFor();
+    expect(await page.locator("#new-confidence").getAttribute("placeholder")).to.equal("0.99");
     await page.locator(".tried", { hasText: "430" }).waitFor();
     await page.locator(".new-post > .button:enabled").click();
     await page.locator(".wallets button").first().click();
     await page.locator("dialog .terms").waitFor();
+    const letCompute = await holdBack(page, /\/worker-[\w-]{8}\.js/);
+    const letDispute = await holdBack(page, /\/trace-worker-[^/]+\.js/);
+    await page.evaluate(() => {
+      const note = () => {
+        window.allClear ??= /no wrong result|All 3 results are here(?!\. Wrong)/.exec(document.body.textContent)?.[0];
+      };
+      new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+    });
     await page.locator("dialog .button").first().click();
 
+    const [early, marked] = await download(page, "Download as one table");
+    expect(early).to.match(/\.unchecked\.csv$/);
+    for (const row of rowsOf(marked)) expect(row).to.match(/,(unchecked: the checks were not finished|no result)$/);
+    await page.getByText("Workers have submitted 3 of 3 results. The checks are not finished.").waitFor();
+    expect(await page.locator(".job-checks").textContent()).not.to.match(/recomputed [1-9]/);
+    const [, archive] = await download(page, "Download all files");
+    expect(Object.keys(unzipSync(archive))).to.deep.equal([0, 1, 2].map((task) => `${task}.txt.unchecked`));
+    const { page: visitor } = await visit(page.url(), { language: "ko" });
+    const [korean, theirs] = await download(visitor, "표 하나로 내려받기");
+    expect(korean).to.match(/\.unchecked\.csv$/);
+    expect(rowsOf(theirs).map((row) => row.includes("검사 전"))).to.deep.equal([true, true, true]);
+    await visitor.context().close();
+
+    letCompute();
     await page.getByText("All 3 results are here. Wrong submissions: 3.").waitFor();
     await page.locator(".job-checks", { hasText: "Every result was checked." }).waitFor();
     await page.locator(".answers .line", { hasText: "430" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
-    await page.reload();
-    const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download as one table" }).click();
-    const table = await readFile(await (await saving).path(), "utf8");
-    expect(table.split("\r\n").slice(1, -1)).to.deep.equal(ROWS);
+    expect(await page.evaluate(() => window.allClear)).to.equal(undefined);
+    const [name, table] = await download(page, "Download as one table");
+    expect([/^conun-\w+\.csv$/.test(name), rowsOf(table)]).to.deep.equal([true, ROWS]);
 
-    await page.getByRole("button", { name: "Challenge all 3" }).click();
-    await page.locator("dialog .terms", { hasText: "Your cost even if you win" }).waitFor();
-    await page.locator("dialog .actions .button").first().click();
+    await page.locator(".objections").getByText("3 challenges").waitFor();
+    letDispute();
     await page.locator(".objections").getByText("3 challenges: 3 won.").waitFor({ timeout: 180_000 });
     await page.getByText("Rejected and not paid: 3.").waitFor();
 

@@ -70,6 +70,7 @@ describe("what was computed, taken home from a real browser", function () {
     await page.waitForURL(/#\/job\/0x/);
     await page.reload();
     await page.locator(".answers .line").nth(1).waitFor();
+    await page.getByText("It has found no wrong result.").waitFor();
     const files = Object.entries(unzipSync(await download(page, "Download all files")));
     expect(files.map(([name, bytes]) => [name, Buffer.from(bytes).toString()])).to.deep.equal([
       ["a.txt", "=SUM(A1)\n"],

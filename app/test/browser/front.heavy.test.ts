@@ -29,7 +29,12 @@ describe("the front page in a real browser", function () {
     await using closing = new AsyncDisposableStack();
     const conun = await Conun.connect({ rpc: chain.rpc, storage: [storage.url], deployment, signer });
     closing.defer(() => conun.close());
-    const job = await conun.map(PRIMES, ["100", "1000"], { budget: con("1"), batchSize: 1, resolver: "votes" });
+    const job = await conun.map(PRIMES, ["100", "1000"], {
+      budget: con("1"),
+      batchSize: 1,
+      resolver: "votes",
+      replicas: 1,
+    });
     await job.settle();
     await page.locator(".legend", { hasText: "final" }).waitFor();
     await page.locator(".lately").scrollIntoViewIfNeeded();
@@ -53,7 +58,7 @@ describe("the front page in a real browser", function () {
         signer: account(ACCOUNT),
       });
       const post = async (input: string) => {
-        const job = await conun.map(PRIMES, [input], { budget: con("1"), resolver: "votes" });
+        const job = await conun.map(PRIMES, [input], { budget: con("1"), resolver: "votes", replicas: 1 });
         await job.settle();
         return job.id;
       };
@@ -127,7 +132,12 @@ describe("the front page in a real browser", function () {
       deployment,
       signer: account(ACCOUNT),
     });
-    const job = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", name: "Few primes" });
+    const job = await conun.map(PRIMES, ["100"], {
+      budget: con("1"),
+      resolver: "votes",
+      replicas: 1,
+      name: "Few primes",
+    });
     await job.settle();
     await using browser = await launch();
     const { scriptBytes } = await openAsPhone(browser, stage.url, "Few primes");

@@ -101,6 +101,7 @@ describe("jobs, in a real browser", function () {
     await page.getByRole("button", { name: "작업 멈추기" }).click();
     await dialog.getByRole("button", { name: "작업 멈추기" }).click();
     await page.locator(".money-parts", { hasText: "돌려받음" }).waitFor({ timeout: 60_000 });
+    await page.locator(".job-state", { hasText: "요청자가 이 작업을 멈췄습니다." }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     expect(errors).to.deep.equal([]);
   });

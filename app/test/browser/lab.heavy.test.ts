@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { Wallet } from "ethers";
 import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
@@ -134,12 +135,22 @@ describeWithEngines("the web app of a lab", () => {
     await adasPage.getByRole("heading", { name: "Stop your job?" }).waitFor();
     await press("Stop job");
     await adasPage.getByText("The job ended before all its tasks had run.").waitFor();
+    const [listing] = await Promise.all([adasPage.waitForResponse(/networks\.json/), adasPage.reload()]);
+    const { networks } = await listing.json();
     await press("Retry unfinished tasks");
     await adasPage.getByText(/inputs and limits: 1–3\./).waitFor();
     await adasPage.getByText("--failed --memory MIB").waitFor();
     await expectLabPage(adasPage);
+    // As an earlier release stored the key for retries.
+    const { address, privateKey } = Wallet.createRandom();
+    const name = `conun.retry-key ${networks[0].chainId} ada`;
+    await adasPage.evaluate(
+      ([key, value]) => localStorage.setItem(key, value),
+      [name, `${address.toLowerCase()} ${privateKey}`],
+    );
     await press("Retry");
     await adasPage.getByText("0 of 3 succeeded · 2 failed (exit code 3, out of memory) · 1 running").waitFor();
+    expect(await adasPage.evaluate((key) => localStorage.getItem(key), name)).to.equal(address.toLowerCase());
 
     await openJob(page, "mixed");
     await page

@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { Conun } from "@conun/sdk";
 import { expect } from "chai";
 import { barriers } from "../lib/axe.ts";
@@ -46,6 +47,66 @@ describe("posting work, in a real browser", function () {
     expect(errors).to.deep.equal([]);
     await page.context().close();
   });
+
+  const WORDS = {
+    en: ["Enter a number from 0.5 to 0.999999.", "The header line and its row.", "1 task failed.", "3 batches final"],
+    ko: ["0.5 이상 0.999999 이하의 수", "열 이름 줄과 행.", "일감 1개가 실패했습니다.", "묶음 3개 중"],
+  };
+  for (const [language, [range, form, failure, batches]] of Object.entries(WORDS)) {
+    it(`takes an own script and table from the example's form to a true job page, in ${language}`, async () => {
+      const { page, errors } = await stage.page("#/new", { language, width: language === "ko" ? 360 : 1280 });
+      await page.locator(".examples li button").last().click();
+      await page.locator(".new-file", { hasText: "landscape.wasm" }).getByRole("button").click();
+      await page.locator(".editor textarea").fill(`
+        const [names, ...rows] = require("fs").readFileSync(0, "utf8").trim().split("\\n");
+        for (const row of rows) {
+          const n = row.split(",")[names.split(",").indexOf("n")];
+          if (n === "6") process.exit(3);
+          console.log(JSON.stringify({ square: n * n }));
+        }`);
+      await page.locator(".new-more summary").click();
+      expect(await page.locator("#new-steps").inputValue()).to.equal("");
+      await page.locator("#new-confidence").fill("95");
+      await page.locator(".new-outcome .trouble", { hasText: range }).waitFor();
+      await page.locator("#new-confidence").fill("");
+      await page.locator("#new-batch-size").fill("2");
+
+      await page.locator("[data-drop=inputs]").getByRole("radio").nth(2).check({ force: true });
+      const load = (buffer) =>
+        page
+          .locator("[data-drop=inputs] input[type=file]")
+          .setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer });
+      const text = `name,n\n${[1, 2, 3, 4, 5, 6].map((n) => `café,${n}\n`).join("")}`;
+      await load(Buffer.from(text, "latin1"));
+      await page.locator(".new-outcome .trouble", { hasText: /Windows-1252.*CSV UTF-8/ }).waitFor();
+      await load(Buffer.from(text));
+      await page.locator(".new-table", { hasText: form }).waitFor();
+      await page.locator(".tried", { hasText: '{"square":4}' }).waitFor();
+      await ready(page);
+      expect(await barriers(page)).to.deep.equal([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).to.equal(true);
+      await post(page).click();
+      await page.locator(".wallets button").first().click();
+      await page.locator("dialog .terms").waitFor();
+      await page.locator("dialog .button").first().click();
+
+      await page.locator(".job-state", { hasText: /All 6 tasks have ended|일감 6개가 모두 끝났습니다/ }).waitFor();
+      expect(await page.locator(".job-state").textContent()).to.include(failure);
+      await page.locator("h1", { hasText: "script.js" }).waitFor();
+      await page.locator(".answers tr", { hasText: /café,5.*25/ }).waitFor();
+      const saving = page.waitForEvent("download");
+      await page.locator(".results-head button").first().click();
+      const table = (await readFile(await (await saving).path(), "utf8")).split("\r\n");
+      expect([table[0], table[5]].map((row) => row.split(",").slice(0, 3).join())).to.deep.equal([
+        "\uFEFFname,n,square",
+        "café,5,25",
+      ]);
+      await page.goto(`${stage.url}#/jobs`);
+      await page.locator("[data-row]", { hasText: "script.js" }).getByText(batches).first().waitFor();
+      expect(errors).to.deep.equal([]);
+      await page.context().close();
+    });
+  }
 
   it("an error shows its line; a page that is closed while it posts finds draft and job again, and posts once", async () => {
     const { deployment, chain } = stage.market;

@@ -26,7 +26,7 @@ describe("every page of the web app, in a real browser", function () {
       const { chain, storage, deployment, account } = stage.market;
       const [signer, worker] = [account(1), account(10)];
       await using conun = await Conun.connect({ rpc: chain.rpc, storage: storage.url, deployment, signer });
-      const job = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes" });
+      const job = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", replicas: 1 });
       await job.settle();
       for (const place of [...places, `/job/${job.id}?task=0`, `/account/${worker.address}`]) {
         await page.goto(`${stage.url}#${place}`);

@@ -84,7 +84,12 @@ describe("phones of a worker", function () {
     const conun = await Conun.connect({ rpc: chain.rpc, storage: [storage.url], deployment, signer: requester });
     paired.defer(() => conun.close());
     const inputs = Array.from({ length: TASKS }, (_, i) => String(UP_TO + i));
-    const job = await conun.map(PRIMES, inputs, { budget: con("100"), batchSize: TASKS, resolver: "votes" });
+    const job = await conun.map(PRIMES, inputs, {
+      budget: con("100"),
+      batchSize: TASKS,
+      resolver: "votes",
+      replicas: 1,
+    });
     await eachPhone((page) => page.getByText(t.computing).waitFor());
     await job.settle();
     const paid = await until("both phones are paid", () => {
@@ -115,6 +120,9 @@ describe("phones of a worker", function () {
     await page.getByRole("button", { name: "Start earning" }).click();
     await inState(page, "waiting");
     expect(await page.locator("main").textContent()).to.match(/keeps 15%.*trust the coordinator.*no cash-out/);
+    expect(await page.locator("main").textContent())
+      .to.match(/paid within/)
+      .and.not.match(/Once 0 CON/);
     await page.getByRole("button", { name: "Back up the key" }).click();
     await page.locator(".words").waitFor();
     const { address } = Wallet.fromPhrase((await page.locator(".words li").allTextContents()).join(" "));

@@ -72,7 +72,7 @@ describe("worker pools in the web app", function () {
         "the member publishes its key",
         async () => (await getPoolWorkers(conun.client, { pool })).length > 0,
       );
-      const open = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes" });
+      const open = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", replicas: 1 });
       await open.settle();
       const secret = await conun.map(PRIMES, ["200"], { budget: con("1"), pool, private: true });
       await secret.settle();

@@ -35,6 +35,7 @@ describe("a task that ran out of steps, in a real browser", function () {
     await page.reload();
     await page.getByText("1 of 1 now have results from the new job").waitFor();
     await page.locator(".answers .line", { hasText: "78498" }).waitFor();
+    await page.getByText("It has found no wrong result.").waitFor();
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download as one table" }).click();
     const table = await readFile(await (await saving).path(), "utf8");

@@ -18,7 +18,7 @@ describe("the front page, where things are not as they should be", function () {
     stage = await openStage();
     const { chain, deployment, storage, account } = stage.market;
     await using conun = await Conun.connect({ rpc: chain.rpc, storage: storage.url, deployment, signer: account(1) });
-    await (await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", name: NAME })).settle();
+    await (await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", replicas: 1, name: NAME })).settle();
   });
 
   it("is no wider than the screen for a job whose name is one long word", async () => {

@@ -120,6 +120,26 @@ describe("the wallet of the web app, in a real browser", function () {
     await page.getByText("Your wallet disconnected from this page.").waitFor();
   });
 
+  it("offers neither a retry nor Cancel for a transfer whose answer was lost", async () => {
+    const options = { rpc: stage.market.chain.rpc, address: stage.market.account(1).address };
+    const { page } = await stage.page("#/me", { before: (one) => installWallet(one, options) });
+    await page.evaluate(`{
+      const signs = window.testWalletSigns;
+      window.testWalletSigns = async (...request) => {
+        await signs(...request);
+        throw Object.assign(new Error("request timed out"), { code: -32603 });
+      };
+    }`);
+    await press(page, "Choose an account");
+    await page.getByText("Test Wallet").click();
+    await press(page, "Send");
+    await fill(page, { To: stage.market.account(6).address, Amount: "1" }, "Next");
+    const dialog = page.locator("dialog");
+    await press(dialog, "Send");
+    await dialog.getByText("may have been sent").waitFor();
+    expect(await dialog.locator(".actions button").allTextContents()).to.deep.equal(["Close"]);
+  });
+
   it("a pocket shows its address only once its backup is proved, and opens by its passphrase", async () => {
     const { page, errors } = await stage.page("#/me");
     await press(page, "Choose an account");
@@ -156,6 +176,10 @@ describe("the wallet of the web app, in a real browser", function () {
     const { page: other } = await stage.page("#/me");
     await press(other, "Choose an account");
     await other.getByText("Restore a pocket wallet").click();
+    const wrongFile = { name: "other.json", mimeType: "application/json", buffer: Buffer.from("{}") };
+    await other.locator("dialog input[type=file]").setInputFiles(wrongFile);
+    await other.getByRole("button", { name: "Open my wallet" }).click();
+    await other.locator("dialog .wrong").waitFor();
     const typed = words.join(" ").toUpperCase();
     await fill(
       other,

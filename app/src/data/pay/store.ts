@@ -58,13 +58,25 @@ export const storeOf = (book: string): PayStore => ({
   },
 });
 
-type Kind = "purse" | "till";
+export const KINDS = ["purse", "till"] as const;
+type Kind = (typeof KINDS)[number];
 const shelf = storeOf("shelf");
 const shelfKey = (kind: Kind): string => `${network().chainId}/${kind}`;
 const namesIn = (text = "[]"): string[] => JSON.parse(text);
 
 /** The stores of this browser's purses or tills on the network that is looked at, the oldest first. */
 export const booksOf = async (kind: Kind): Promise<string[]> => namesIn(await shelf.get(shelfKey(kind)));
+
+/** The stores on all networks, each with its kind. */
+export async function allBooks(): Promise<(readonly [book: string, kind: Kind])[]> {
+  const books = (await shelf.list({ from: "0", to: "~", limit: Infinity })).flatMap((names) => namesIn(names));
+  return books.map((book) => [book, book.split("/")[1] as Kind]);
+}
+
+export async function eraseBooks(): Promise<void> {
+  await promisifyRequest((await table("readwrite")).clear());
+  written.value++;
+}
 
 /** The store for a purse or till of these terms, which is listed from now on. */
 export async function shelve(kind: Kind, terms: readonly (string | number)[]): Promise<PayStore> {

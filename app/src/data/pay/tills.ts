@@ -1,6 +1,7 @@
 import { type Sale, Till } from "@conun/sdk/pay";
 import { dayOf } from "../../core/pay.ts";
 import { chainClient } from "../client.ts";
+import { withEncryptedKey } from "./keys.ts";
 import { booksOf, storeOf } from "./store.ts";
 
 /** Each is loaded once: it keeps one request open at its hub for all who wait. */
@@ -10,7 +11,8 @@ const loaded = new Map<string, Till>();
 export async function readTills(): Promise<Till[]> {
   const tills: Till[] = [];
   for (const book of await booksOf("till")) {
-    const found = loaded.get(book) ?? (await Till.load({ store: storeOf(book), client: chainClient }));
+    const found =
+      loaded.get(book) ?? (await Till.load({ store: withEncryptedKey(storeOf(book)), client: chainClient }));
     if (found === undefined) continue;
     if (!loaded.has(book)) loaded.set(book, found);
     tills.push(loaded.get(book) ?? found);

@@ -53,7 +53,7 @@ class Archive {
 
 /** A ZIP archive with the files of each result. */
 export async function write(download: Download): Promise<void> {
-  const { job, take, suspect } = download;
+  const { job, take } = download;
   const { paths } = (await recallPosted(job.id)) ?? {};
   const isForLinux = systemOf(navigator) === "linux-x64";
   let archive = new Archive();
@@ -62,7 +62,7 @@ export async function write(download: Download): Promise<void> {
     const files = results.flatMap((one) =>
       one.stored
         ? [noteOf(one.index, job.tasks, t.stored(job.id))]
-        : filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index), isForLinux),
+        : filesOf(one, job.tasks, paths?.[one.index], one.caveat, isForLinux),
     );
     for (const [name, content] of files) {
       if (archive.isFull) {

@@ -22,7 +22,7 @@ export async function write(download: Download, columns: number): Promise<void> 
       const [x, y] = [(result.index % columns) * width, Math.floor(result.index / columns) * height];
       const pen = canvas.getContext("2d");
       pen?.drawImage(piece, x, y, width, height);
-      if (pen !== null && download.suspect.has(result.index)) markSuspect(pen, x, y, Math.min(width, height) / 4);
+      if (pen !== null && result.caveat === "suspect") markSuspect(pen, x, y, Math.min(width, height) / 4);
     }
   }
   if (canvas === undefined) throw Object.assign(new Error(t.noPieces), { hint: t.takeAll });

@@ -1,5 +1,6 @@
 import type { TaskResult } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
+import type { Caveat, CaveatOf } from "../../core/caveats.ts";
 import type { Findings } from "../../core/findings.ts";
 import type { Ended } from "../../core/outputs.ts";
 import { resultsOf } from "../../data/job-results.ts";
@@ -13,8 +14,11 @@ export interface Download {
   readonly batches: readonly number[];
   /** What is written in the place of wrong results, and of those that ran out of steps. */
   readonly corrected: Findings["corrected"];
-  /** Tasks whose results are marked as suspect. */
-  readonly suspect: ReadonlySet<number>;
+  /** Tasks whose wrong results are left out, because the right ones are not computed yet. */
+  readonly uncorrected: ReadonlySet<number>;
+  readonly caveatOf: CaveatOf;
+  /** Hears of each caveat that the file's name has to show. */
+  readonly onCaveat: (caveat: Caveat) => void;
   /** Takes a finished file; very many results make several. */
   readonly take: (parts: readonly Blob[], number: number) => void;
   /** Hears of each batch with results that is done, and whether they could be had. */
@@ -22,14 +26,20 @@ export interface Download {
   readonly signal: AbortSignal;
 }
 
+/** A result as it is saved. */
+export type Saved = Ended & { readonly caveat: Caveat | undefined };
+
 /** The results of batches in order, each compared with the chain as it comes; no more than a few are in memory at a time. */
 export async function* walk({
   job,
   batches,
   corrected,
+  uncorrected,
+  caveatOf,
+  onCaveat,
   onBatch,
   signal,
-}: Download): AsyncGenerator<readonly [batch: number, results: readonly Ended[]]> {
+}: Download): AsyncGenerator<readonly [batch: number, results: readonly Saved[]]> {
   const fetches: Promise<readonly TaskResult[] | undefined>[] = [];
   const fetch = (at: number): void => {
     const batch = batches[at];
@@ -41,7 +51,12 @@ export async function* walk({
     delete fetches[at];
     signal.throwIfAborted();
     fetch(at + FETCHED_AT_ONCE);
-    yield [batch, (results ?? []).map((result) => corrected.get(result.index)?.ended ?? result)];
+    const saved = (results ?? []).map((result): Saved => {
+      const caveat = caveatOf(result);
+      if (caveat !== undefined) onCaveat(caveat);
+      return { ...(corrected.get(result.index)?.ended ?? result), caveat };
+    });
+    yield [batch, saved.filter(({ index }) => !uncorrected.has(index))];
     onBatch(batch, results !== undefined);
   }
   signal.throwIfAborted();

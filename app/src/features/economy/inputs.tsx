@@ -2,7 +2,7 @@ import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
 import { parseAmount } from "../../core/amounts.ts";
-import { meWords as t } from "../../text/me.ts";
+import { amountProblem } from "../../wallet/amount-field.tsx";
 import "./economy.css";
 
 interface TextProps {
@@ -59,7 +59,7 @@ interface AmountProps {
 /** A field for an amount, which says so where something else is typed. */
 export function Amount({ label, of, decimals }: AmountProps): JSX.Element {
   const isWrong = of.value.trim() !== "" && !parseAmount(of.value, decimals);
-  return <Text label={label} numeric note={isWrong ? t.amountWrong : undefined} {...held(of)} />;
+  return <Text label={label} numeric note={isWrong ? amountProblem(of.value) : undefined} {...held(of)} />;
 }
 
 interface ChoiceProps {

@@ -50,7 +50,7 @@ export function needsReader(one: Objection): boolean {
 
 /** Asks to keep the page open for objections that run, and says by when to be back for the first of them. */
 export function stayFor(running: readonly Objection[]): string {
-  const times = running.flatMap(({ backBy }) => backBy ?? []);
+  const times = running.flatMap(({ backBy }) => backBy ?? []).filter((backBy) => backBy > now.value);
   return times.length === 0 ? t.keepOpenNow : t.keepOpen(time(Math.min(...times)));
 }
 
@@ -106,7 +106,8 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
     );
     await lookAtReward(of);
   };
-  const deadline = of.openBy === undefined ? null : <p class="note">{t.openBy(time(of.openBy))}</p>;
+  const isLate = of.openBy !== undefined && of.openBy <= now.value;
+  const deadline = of.openBy === undefined || isLate ? null : <p class="note">{t.openBy(time(of.openBy))}</p>;
   if (of.pledged === "openable") {
     return (
       <>
@@ -138,7 +139,7 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
           </>
         )}
       </p>
-      {of.pledged === "sealed" ? <p class="note">{t.comeBack}</p> : null}
+      {of.pledged === "sealed" && !isLate ? <p class="note">{t.comeBack}</p> : null}
       {deadline}
       {isDue ? (
         <Act kind="button small" label={t.collect} run={collect} done={() => dropObjection(of)} />

@@ -1,9 +1,9 @@
-import type { Address, Contestable, Job, JobId, Recheck } from "@conun/sdk";
+import type { Address, ChallengeCost, Contestable, Job, JobId, Recheck } from "@conun/sdk";
 import { effect } from "@preact/signals";
 import type { JSX } from "preact";
 import { fullTime, shortCon } from "../../core/format.ts";
 import { isObjectedTo, isSame, keyOf, type Objection } from "../../core/objection.ts";
-import { termsOf } from "../../core/objection-terms.ts";
+import { type ObjectionTerms, termsOf } from "../../core/objection-terms.ts";
 import { network } from "../../data/network.ts";
 import { dropObjection, keepObjection, objections } from "../../data/objections.ts";
 import { Account } from "../../parts/account.tsx";
@@ -24,7 +24,7 @@ const PLEDGE_TRANSACTIONS = 2;
 const said = (message: string, hint: string): Error => Object.assign(new Error(message), { hint });
 
 /** A task that was computed again here, and the result that it was compared with. */
-type Found = Parameters<Job["contestable"]>[0];
+export type Found = Parameters<Job["contestable"]>[0];
 
 /** The results that are wrong, as they stand on the chain at this moment; those whose time ends first come first. */
 async function wrongNow(job: Job, found: readonly Found[]): Promise<readonly [Contestable, ...Contestable[]]> {
@@ -61,7 +61,7 @@ function giveUp(one: Objection): void {
 }
 
 /** Challenges results, each by a game of its own that goes on beside the page. Fails only if none of them began. */
-async function challenge(job: Job, wrong: readonly Contestable[], address: Address): Promise<void> {
+export async function challenge(job: Job, wrong: readonly Contestable[], address: Address): Promise<void> {
   const common = { network: network().id, account: address, resolver: job.spec.resolver, job: job.id };
   const all = wrong.map(({ batch: number, slot, turn, wrong: [first = 0n], postedBlock }): Objection => {
     const [batch, position] = [Number(number), Number(first)];
@@ -83,8 +83,19 @@ async function challenge(job: Job, wrong: readonly Contestable[], address: Addre
   await Promise.any(starts).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }
 
-/** Says what it costs and brings, as the chain has it now, and objects to as many results as the account can afford. */
-export async function object(id: string, found: readonly Found[]): Promise<void> {
+interface Quote extends ObjectionTerms {
+  readonly job: Job;
+  readonly address: Address;
+  readonly wrong: readonly [Contestable, ...Contestable[]];
+  readonly each: ChallengeCost;
+  /** Wei of the chain's own coin that the account has. */
+  readonly held: bigint;
+  /** The challenger's gas for one game. */
+  readonly gas: bigint;
+}
+
+/** What challenges cost as the chain has it now, and how many the account can afford. */
+export async function quote(id: string, found: readonly Found[]): Promise<Quote> {
   const conun = await signer();
   const { client, address = "0x" } = conun;
   const [job, { gameCost, getMoveGas, workingCapital }] = await Promise.all([
@@ -99,10 +110,8 @@ export async function object(id: string, found: readonly Found[]): Promise<void>
     getMoveGas(client, { resolver }),
     typicalGas(PLEDGE_TRANSACTIONS)(conun),
   ]);
-  const { coin = "ETH" } = network();
-  const text = (wei: bigint): string => `${shortCon(wei, language.value)} ${coin}`;
   const [own, theirs] = [gameCost("challenger", 0n, moves, 1n), gameCost("defender", 0n, moves, 1n)];
-  const { games, needed, cost } = termsOf({
+  const terms = termsOf({
     wrong: wrong.length,
     held,
     bond: each.bonds,
@@ -111,6 +120,14 @@ export async function object(id: string, found: readonly Found[]): Promise<void>
     pledging,
     price: each.gas / own,
   });
+  return { ...terms, job, address, wrong, each, held, gas: own + pledging };
+}
+
+/** Says what it costs and brings, and objects to as many results as the account can afford. */
+export async function object(id: string, found: readonly Found[]): Promise<void> {
+  const { job, address, wrong, each, held, gas, games, needed, cost } = await quote(id, found);
+  const { coin = "ETH" } = network();
+  const text = (wei: bigint): string => `${shortCon(wei, language.value)} ${coin}`;
   if (games === 0) throw said(t.short, t.shortHint(text(needed), text(held)));
   const [{ reward, challengeUntil }] = wrong;
   const owners = [...new Set(wrong.slice(0, games).map(({ owner }) => owner))];
@@ -132,7 +149,7 @@ export async function object(id: string, found: readonly Found[]): Promise<void>
         </>
       ),
       act: t.act,
-      gas: (own + pledging) * BigInt(games),
+      gas: gas * BigInt(games),
     },
     async () => challenge(job, (await wrongNow(job, found)).slice(0, games), address),
   );

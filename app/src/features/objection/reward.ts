@@ -4,6 +4,7 @@ import { runOn } from "../../compute/run-task.ts";
 import { isSame, type Objection, refOf } from "../../core/objection.ts";
 import { reader } from "../../data/conun.ts";
 import { network } from "../../data/network.ts";
+import { chainTime } from "../../data/now.ts";
 import { dropObjection, keepObjection, objections } from "../../data/objections.ts";
 import { objectionWords as t } from "../../text/objection.ts";
 import { account, signer } from "../../wallet/account.ts";
@@ -65,7 +66,15 @@ async function tend(one: Objection): Promise<void> {
 }
 
 /** Milliseconds between two looks at a pledge that is not opened yet. */
-const AGAIN_MS = 300_000;
+const AGAIN_MS = { most: 300_000, least: 2_000 } as const;
+
+/** Half the time to the next deadline, so that a short one is not slept through. */
+function pauseMs(): number {
+  const halves = objections.value.flatMap(({ openBy = 0 }) =>
+    openBy > chainTime() ? 500 * (openBy - chainTime()) : [],
+  );
+  return Math.max(AGAIN_MS.least, Math.min(AGAIN_MS.most, ...halves));
+}
 
 /** Looks at all rewards on the network that are waited for, and has pledges opened for as long as the signal lets it. */
 export async function tendRewards(over: AbortSignal): Promise<void> {
@@ -75,6 +84,6 @@ export async function tendRewards(over: AbortSignal): Promise<void> {
       // What cannot be read is read with the next look.
       if (waits && !over.aborted) await tend(one).catch(() => undefined);
     }
-    await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs()));
   }
 }

@@ -4,8 +4,7 @@ import { parseAmount } from "../../core/amounts.ts";
 import { shortHex } from "../../core/format.ts";
 import { network } from "../../data/network.ts";
 import { worth } from "../../parts/amount.tsx";
-import { meWords } from "../../text/me.ts";
-import { payWords } from "../../text/pay/shared.ts";
+import { amountProblem } from "../../wallet/amount-field.tsx";
 import "./pay.css";
 
 const isCon = ({ address }: PayToken): boolean => address.toLowerCase() === network().deployment.token.toLowerCase();
@@ -30,8 +29,7 @@ export function Money({ amount, token }: { readonly amount: bigint; readonly tok
 
 /** The amount that was typed. Throws what is wrong with it. */
 export function typedAmount(text: string, { decimals }: PayToken): bigint {
-  // 4,500 is a thousand times less where the comma is the decimal mark.
-  const amount = text.includes(",") ? 0n : (parseAmount(text, decimals) ?? 0n);
+  const amount = parseAmount(text, decimals) ?? 0n;
   if (amount !== 0n) return amount;
-  throw Object.assign(new Error(text.includes(",") ? payWords.noComma : meWords.amountWrong), { hint: "" });
+  throw Object.assign(new Error(amountProblem(text)), { hint: "" });
 }

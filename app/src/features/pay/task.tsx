@@ -13,7 +13,8 @@ export const said = (message: string, hint = ""): Error => Object.assign(new Err
 /** What a purse, a till or a list threw, in the reader's language; anything else as it is. */
 export function worded(error: unknown): unknown {
   const code = String(codeOf(error));
-  const limit: unknown = Object(Object(error).details).limitText;
+  const { limitText: limit, closed }: Record<string, unknown> = Object(Object(error).details);
+  if (closed === "terminal") return said(payWords.terminalClosed, payWords.terminalClosedHint);
   if (typeof limit === "string") return said(payWords.aboveLimit(limit), payWords.aboveLimitHint);
   const words = payFailures as Readonly<Record<string, string | undefined>>;
   const known = words[code];

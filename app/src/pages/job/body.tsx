@@ -2,12 +2,13 @@ import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { go, place } from "../../browser/place.ts";
-import { fatesOf } from "../../core/findings.ts";
+import { failedOf, fatesOf, isChecked } from "../../core/findings.ts";
 import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
 import { suspectsOf } from "../../core/suspects.ts";
 import { useGuarantee } from "../../data/job-guarantee.ts";
 import { useJobName } from "../../data/job-name.ts";
+import { seenFailures } from "../../data/job-results.ts";
 import { matches } from "../../data/job-suspicions.ts";
 import { now } from "../../data/now.ts";
 import { Logs } from "../../features/status/logs.tsx";
@@ -67,6 +68,8 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const standing = [...fates.open, ...fates.paid];
   const matched = matches.value.get(job.id);
   const suspects = useMemo(() => suspectsOf(job, states, findings, matched), [job, states, findings, matched]);
+  const failures = failedOf(findings, seenFailures.value.get(job.id));
+  const failed = { count: failures.size, isLeast: !isChecked(findings) };
   const name = useJobName(job) ?? t.unnamed(shortHex(job.id));
   const title = name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name;
   const task = chosenTask(job);
@@ -92,7 +95,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       }
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
-      <Progress job={job} states={states} situation={situation} lies={standing} suspects={suspects} open={open} />
+      <Progress {...{ job, states, situation, suspects, failed, open }} lies={standing} isPending={checks.isPending} />
       <SuspectsPart suspects={suspects} checks={checks} />
       {canRecompute ? <ChecksPart job={job} checks={checks} fates={fates} /> : null}
       {guarantee?.kind === "pool" ? <TrustPart id={job.id} isPrivate={guarantee.isPrivate} /> : null}
@@ -103,9 +106,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
         </Section>
       ) : null}
       <Money job={job} situation={situation} />
-      {canRead ? (
-        <Results job={job} findings={findings} suspects={suspects} states={states} situation={situation} open={open} />
-      ) : null}
+      {canRead ? <Results {...{ job, findings, suspects, states, situation, canRecompute, open }} /> : null}
       <TimelinePart job={job} open={open} />
       <div class="job-sides">
         <Helpers job={job} isOver={isFinished(situation)} />

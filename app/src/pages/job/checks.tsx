@@ -1,10 +1,12 @@
 import type { JobView } from "@conun/sdk/history";
 import { assuranceOf } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
-import { countWrong, type Fates, type Findings, type Lie } from "../../core/findings.ts";
+import { useEffect, useRef } from "preact/hooks";
+import { countWrong, type Fates, type Findings, isChecked, type Lie, uncorrectedOf } from "../../core/findings.ts";
 import { percent, wholeNumber } from "../../core/format.ts";
 import { isObjectedTo } from "../../core/objection.ts";
 import { objections } from "../../data/objections.ts";
+import type { Found as FoundTask } from "../../features/objection/object.tsx";
 import { Account } from "../../parts/account.tsx";
 import { Trouble } from "../../parts/answer.tsx";
 import { findingWords as t } from "../../text/findings.ts";
@@ -14,12 +16,38 @@ import type { Checks } from "./job-findings.ts";
 
 const number = (n: number): string => wholeNumber(n, language.value);
 
+/** Milliseconds between two attempts to challenge what is left. */
+const AGAIN_MS = 2_000;
+
+const foundIn = (lies: readonly Lie[]): readonly FoundTask[] =>
+  lies.flatMap(({ batch, root, tasks: [task] }) => (task === undefined ? [] : [{ task, batch, root, isEqual: false }]));
+
 async function objectTo(job: string, lies: readonly Lie[]): Promise<void> {
   const { object } = await import("../../features/objection/object.tsx");
-  const found = lies.flatMap(({ batch, root, tasks: [task] }) =>
-    task === undefined ? [] : [{ task, batch, root, isEqual: false }],
-  );
-  await object(job, found);
+  await object(job, foundIn(lies));
+}
+
+/** Challenges lies without a click where the page can. Whatever fails is tried again, and the button stays meanwhile. */
+function useUnaskedChallenges(job: JobView, lies: readonly Lie[]): void {
+  const latest = useRef({ job, lies });
+  latest.current = { job, lies };
+  useEffect(() => {
+    let isMounted = true;
+    const attempt = async (): Promise<void> => {
+      const { challengeUnasked } = await import("../../features/objection/unasked.ts");
+      await challengeUnasked(latest.current.job, foundIn(latest.current.lies));
+    };
+    const repeat = async (): Promise<void> => {
+      while (isMounted && job.isProvable) {
+        if (latest.current.lies.length > 0) await attempt().catch(() => undefined);
+        await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      }
+    };
+    void repeat();
+    return () => {
+      isMounted = false;
+    };
+  }, [job.id]);
 }
 
 interface ChecksProps {
@@ -30,9 +58,10 @@ interface ChecksProps {
 
 /** Wrong results that were found here: whose they are, what has become of them, and what can be done. */
 function Found({ job, checks: { findings }, fates: { open, paid, gone } }: ChecksProps): JSX.Element {
-  const wrong = findings.corrected.size;
+  const wrong = findings.corrected.size + uncorrectedOf(findings).size;
   const liars = [...new Set(findings.lies.map(({ owner }) => owner))];
   const left = open.filter((lie) => !objections.value.some((one) => isObjectedTo(one, job.id, lie)));
+  useUnaskedChallenges(job, left);
   const areGone = open.length + paid.length === 0 && gone.length > 0;
   return (
     <div class={areGone ? "notice stale" : "notice trouble"}>
@@ -56,10 +85,11 @@ function Found({ job, checks: { findings }, fates: { open, paid, gone } }: Check
   );
 }
 
-/** What the checks rule out once every task has a result, and what became of the audits. */
-function conclusionOf({ progress, audits, isOver }: Findings, job: JobView): string {
+/** What the checks rule out once they are all made, and what became of the audits. */
+function conclusionOf(findings: Findings, job: JobView): string {
+  const { progress, audits } = findings;
   const { results, depth, segments } = progress;
-  if (results === 0 || (results < job.tasks && !isOver)) return "";
+  if (results === 0 || !isChecked(findings)) return "";
   const audited = audits && job.isProvable ? t.audits(number(audits.answered), number(audits.drawn)) : "";
   if (segments) return `${segments.confirmed === segments.total ? t.allConfirmed : t.noneRuledOut} ${audited}`;
   const { errorRate, confidence, isTargeted, uncheckedWorkers } = assuranceOf(depth);
@@ -73,13 +103,15 @@ function conclusionOf({ progress, audits, isOver }: Findings, job: JobView): str
 export function ChecksPart(props: ChecksProps): JSX.Element {
   const { findings, isRunning, trouble, start, stop } = props.checks;
   const { results, recomputed, unchecked, segments } = findings.progress;
-  const hasFound = findings.corrected.size > 0;
+  const hasFound = findings.corrected.size + findings.lies.length > 0;
   const sentence = (): string => {
     if (results === 0) return isRunning ? t.waiting : t.offer;
     const done = segments
       ? t.segments(number(segments.confirmed), number(segments.total), number(recomputed))
       : t.computed(number(recomputed), number(props.job.tasks));
-    return unchecked > 0 ? `${done} ${t.unchecked(number(unchecked))}` : hasFound ? done : `${done} ${t.sound}`;
+    if (unchecked > 0) return `${done} ${t.unchecked(number(unchecked))}`;
+    if (!isChecked(findings)) return `${done} ${t.pending}`;
+    return hasFound ? done : `${done} ${t.sound}`;
   };
   return (
     <div class="job-checks">

@@ -2,10 +2,11 @@ import type { JobView } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { type Caveat, caveatsOf, suffixOf } from "../../core/caveats.ts";
+import { type Findings, replacementsOf, uncorrectedOf } from "../../core/findings.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { tasksOf } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
-import { SUSPECT_SUFFIX } from "../../core/suspects.ts";
 import type { Download } from "../../features/download/walk.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";
@@ -32,15 +33,17 @@ const WRITERS: Readonly<Record<Format, () => Promise<{ write(download: Download,
 interface DownloadsProps {
   readonly job: JobView;
   readonly ready: Ready;
-  readonly corrected: Download["corrected"];
-  readonly suspect: Download["suspect"];
+  readonly findings: Findings;
+  readonly suspect: ReadonlySet<number>;
+  readonly canRecompute: boolean;
   /** Pieces side by side, where the results are one picture. */
   readonly columns: number | undefined;
   readonly isText: boolean;
 }
 
 /** All results that are there as one file, which is written while they come: a picture, a table, or an archive. */
-export function Downloads({ job, ready, corrected, suspect, columns, isText }: DownloadsProps): JSX.Element {
+export function Downloads(props: DownloadsProps): JSX.Element {
+  const { job, ready, findings, suspect, canRecompute, columns, isText } = props;
   const step = useSignal<Step>({ name: "idle", missing: 0 });
   const running = useRef<AbortController | undefined>(undefined);
   useEffect(() => () => running.current?.abort(), []);
@@ -50,11 +53,19 @@ export function Downloads({ job, ready, corrected, suspect, columns, isText }: D
     running.current = over;
     let [done, missing] = [0, 0];
     step.value = { name: "packing", format, done, all };
-    const ending = `${suspect.size === 0 ? "" : SUSPECT_SUFFIX}.${format}`;
+    let worst: Caveat | undefined;
     const download: Download = {
-      ...{ job, batches, corrected, suspect, signal: over.signal },
-      take: (parts, number) =>
-        save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}${ending}`),
+      ...{ job, batches, signal: over.signal },
+      corrected: replacementsOf(findings),
+      uncorrected: uncorrectedOf(findings),
+      caveatOf: caveatsOf(findings, suspect, canRecompute),
+      onCaveat: (caveat) => {
+        if (worst !== "suspect") worst = caveat;
+      },
+      take: (parts, number) => {
+        const name = `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}`;
+        save(parts, `${name}${suffixOf(worst)}.${format}`);
+      },
       onBatch: (batch, isHad) => {
         const [from, to] = tasksOf(job, batch);
         done += to - from;

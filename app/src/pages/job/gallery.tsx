@@ -38,11 +38,12 @@ export function Gallery({ slots, open, pieces }: GalleryProps): JSX.Element {
   const pictures = faces.filter((face) => face?.kind === "picture").length;
   if (pictures * 2 > faces.length) return <Pictures slots={slots} open={open} pieces={pieces} />;
   const results = slots.flatMap(({ task, output, isSuspect }) =>
-    output === undefined ? [] : [{ task, isSuspect, asked: output.asked && firstLine(output.asked) }],
+    output === undefined ? [] : [{ task, isSuspect, asked: output.asked && oneLine(output.asked) }],
   );
   // A table has no place to say that a task failed.
   const hasFailures = slots.some(({ output }) => output !== undefined && output.ending !== "well");
-  const table = hasFailures ? undefined : shownTable(faces, t.answer);
+  const isCorrecting = slots.some(({ delay }) => delay === "correcting");
+  const table = hasFailures || isCorrecting ? undefined : shownTable(faces, t.answer);
   return table === undefined ? <Lines slots={slots} open={open} /> : <Sheet {...{ table, results, open }} />;
 }
 
@@ -71,7 +72,7 @@ function Pictures({ slots, open, pieces }: GalleryProps): JSX.Element {
                 )}
               </span>
               <span>
-                {output?.asked === undefined ? t.about(numberOf(task), numberOf(task)) : firstLine(output.asked)}
+                {output?.asked === undefined ? t.about(numberOf(task), numberOf(task)) : oneLine(output.asked)}
               </span>
             </button>
             {isSuspect ? <SuspectMark /> : null}
@@ -87,6 +88,9 @@ const firstLine = (text: string): string => {
   const [first = "", ...more] = text.trim().split("\n");
   return first.length > LINE || more.length > 0 ? `${first.slice(0, LINE)} …` : first;
 };
+
+/** Inputs may share their first line, as the rows of a table share its header. */
+const oneLine = (input: string): string => firstLine(input.trim().replaceAll("\n", " ↵ "));
 
 /** A result in a line. */
 function summaryOf(output: Output): string {
@@ -118,7 +122,7 @@ function Lines({ slots, open }: GalleryProps): JSX.Element {
         {slots.map(({ task, output, delay, isSuspect }) => (
           <tr key={task}>
             <td class="number">{numberOf(task)}</td>
-            {isAsked ? <td>{firstLine(output?.asked ?? "")}</td> : null}
+            {isAsked ? <td>{oneLine(output?.asked ?? "")}</td> : null}
             <td>
               {output === undefined ? (
                 <small>{t[delay ?? "onItsWay"]}</small>

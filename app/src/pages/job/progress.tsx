@@ -20,6 +20,10 @@ export interface ProgressProps {
   /** Those that were found here, and still stand. */
   readonly lies: readonly Lie[];
   readonly suspects: Suspects;
+  /** Whether this browser has checks to make. */
+  readonly isPending: boolean;
+  /** How many tasks are known to have failed, and whether there may be others. */
+  readonly failed: { readonly count: number; readonly isLeast: boolean };
   readonly open: (task: number) => void;
 }
 
@@ -28,14 +32,30 @@ const LONG = 120;
 /** Pixels of a cell where there are few. */
 const LARGEST = 40;
 
-function sentence({ job, states, situation, lies }: ProgressProps): string {
+function sentence({ job, states, situation, lies, isPending, failed }: ProgressProps): string {
   const { done, shown } = countTasks(job, states);
   const count = (n: number): string => wholeNumber(n, language.value);
   const all = count(job.tasks);
-  if (lies.length > 0 && done + shown === job.tasks) return findingWords.someWrong(all, count(countWrong(lies)));
-  const isPartial = situation === "shown" && done + shown < job.tasks;
-  if (situation === "working" || isPartial) return t.working(count(done + shown), all);
-  return situation === "partly" ? t.partly(count(done), all) : situation === "nothing" ? t.nothing : t[situation](all);
+  const arrived = done + shown;
+  if (isPending && arrived > 0) return findingWords.submitted(count(arrived), all);
+  if (lies.length > 0 && arrived === job.tasks) return findingWords.someWrong(all, count(countWrong(lies)));
+  if (failed.count > 0 && arrived === job.tasks) return t.allEnded(all);
+  if (situation === "working" || (situation === "shown" && arrived < job.tasks)) return t.working(count(arrived), all);
+  if (situation === "partly") return (job.isStopped ? t.partlyStopped : t.partly)(count(done), all);
+  return situation === "nothing" ? t.nothing : t[situation](all);
+}
+
+/** The sentence, between what a reader must not miss. */
+function headline(props: ProgressProps): string {
+  const { job, states, suspects, failed } = props;
+  const { size } = suspects.tasks;
+  const count = (n: number): string => wholeNumber(n, language.value);
+  return [
+    ...(job.isStopped && states.includes("returned") ? [t.stopped] : []),
+    sentence(props),
+    ...(failed.count === 0 ? [] : [(failed.isLeast ? t.failedAtLeast : t.failed)(failed.count, count(failed.count))]),
+    ...(size === 0 ? [] : [findingWords.suspect(size, count(size))]),
+  ].join(" ");
 }
 
 /** When the computers are paid, why nothing happens, or what became of the rest of the money. */
@@ -58,7 +78,6 @@ function Outlook({ job, situation }: ProgressProps): JSX.Element | null {
 /** The whole job as a field of cells, and how far it is in a sentence. */
 export function Progress(props: ProgressProps): JSX.Element {
   const { job, suspects, open } = props;
-  const { size } = suspects.tasks;
   const states = withSuspectsShown(withLiesShown(props.states, props.lies), suspects);
   const describe = (batch: number): string => {
     const [from, to] = tasksOf(job, batch);
@@ -67,11 +86,7 @@ export function Progress(props: ProgressProps): JSX.Element {
   return (
     <>
       <p class="job-state">
-        <span role="status">
-          {sentence(props)}
-          {size === 0 ? null : ` ${findingWords.suspect(size, wholeNumber(size, language.value))}`}
-        </span>{" "}
-        <Outlook {...props} />
+        <span role="status">{headline(props)}</span> <Outlook {...props} />
       </p>
       <Cells
         states={states}

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
-import { type Findings, replacementsOf, rightOf } from "../../core/findings.ts";
+import { type Findings, isChecked, rightOf, uncorrectedOf } from "../../core/findings.ts";
 import { numberOf, wholeNumber } from "../../core/format.ts";
 import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
@@ -29,11 +29,14 @@ export interface ResultsProps {
   readonly situation: Situation;
   readonly findings: Findings;
   readonly suspects: Suspects;
+  /** Whether this browser can check the results. */
+  readonly canRecompute: boolean;
   readonly open: (task: number) => void;
 }
 
 /** What came out, as it arrives: some at a time, so that a page of a hundred thousand is as light as one of ten. */
-export function Results({ job, states, situation, findings, suspects, open }: ResultsProps): JSX.Element | null {
+export function Results(props: ResultsProps): JSX.Element | null {
+  const { job, states, situation, findings, suspects, canRecompute, open } = props;
   const ready = useMemo(() => readyOf(job, states), [job, states]);
   const from = useSignal(0);
   const start = from.value < ready.count ? from.value : 0;
@@ -45,8 +48,10 @@ export function Results({ job, states, situation, findings, suspects, open }: Re
     job,
     batches.map((batch) => [batch, states[batch] ?? "shown"]),
   ).value;
+  const uncorrected = uncorrectedOf(findings);
   const slots = tasks.map(({ task, batch }): Slot => {
     const isSuspect = suspects.tasks.has(task);
+    if (uncorrected.has(task)) return { task, output: undefined, delay: "correcting", isSuspect };
     const found = known.get(batch);
     if (found === undefined || "error" in found) return { task, output: undefined, delay: delayOf(found), isSuspect };
     const output = found.outputs.find((one) => one.task === task);
@@ -63,7 +68,8 @@ export function Results({ job, states, situation, findings, suspects, open }: Re
         {ready.count === 0 ? null : (
           <Downloads
             job={job}
-            corrected={replacementsOf(findings)}
+            findings={findings}
+            canRecompute={canRecompute}
             suspect={suspects.tasks}
             ready={ready}
             columns={columns}
@@ -77,6 +83,9 @@ export function Results({ job, states, situation, findings, suspects, open }: Re
           {findingWords.suspectFiles}
         </p>
       )}
+      {canRecompute && ready.count > 0 && !isChecked(findings) ? (
+        <p class="note">{findingWords.uncheckedFiles}</p>
+      ) : null}
       {slots.some(({ delay }) => delay === "continues") ? <p class="note">{t.longCommands}</p> : null}
       {ready.count === 0 ? (
         <p class="note">{t.noResults}</p>

@@ -1,12 +1,13 @@
 import type { JobView } from "@conun/sdk/history";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { caveatsOf, suffixOf } from "../../core/caveats.ts";
 import type { CellState } from "../../core/cells.ts";
-import { type Findings, type Lie, rightOf, withLiesShown } from "../../core/findings.ts";
+import { type Findings, type Lie, rightOf, uncorrectedOf, withLiesShown } from "../../core/findings.ts";
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
-import { SUSPECT_SUFFIX, type Suspects } from "../../core/suspects.ts";
+import type { Suspects } from "../../core/suspects.ts";
 import { type Delay, delayOf, useOutputs } from "../../data/job-results.ts";
 import { recallPosted } from "../../data/posted.ts";
 import { CheckResult } from "../../features/check/check-result.tsx";
@@ -149,7 +150,9 @@ interface GivenProps {
 
 export function Given({ job, output, findings, delay, isSuspect, canRecompute }: GivenProps): JSX.Element {
   if (output === undefined) return delay ? <p class="note">{t[delay]}</p> : <Loading lines={8} />;
-  const suffix = isSuspect ? SUSPECT_SUFFIX : "";
+  if (uncorrectedOf(findings).has(output.task)) return <p class="notice trouble">{t.correcting}</p>;
+  const caveatOf = caveatsOf(findings, new Set(isSuspect ? [output.task] : []), canRecompute);
+  const suffix = suffixOf(caveatOf({ index: output.task }));
   const isReposted = findings.reposted.has(output.task);
   const isReplaced = !isReposted && findings.corrected.has(output.task);
   return (

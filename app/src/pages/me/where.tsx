@@ -4,7 +4,13 @@ import { type Holdings, PLACES, placesOf } from "../../core/holdings.ts";
 import { Con } from "../../parts/amount.tsx";
 import { meWords as t } from "../../text/me.ts";
 
-const NOTES = { free: "freeNote", due: "dueNote", jobs: "jobsNote", deposit: "depositNote" } as const;
+const NOTES = {
+  free: "freeNote",
+  channels: "channelsNote",
+  due: "dueNote",
+  jobs: "jobsNote",
+  deposit: "depositNote",
+} as const;
 
 /** All of somebody's CON as one bar, in the parts by which it can be used. */
 export function Where({ of }: { readonly of: Holdings }): JSX.Element {

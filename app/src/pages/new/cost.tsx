@@ -1,6 +1,6 @@
 import { type Estimate, expectedWindow } from "@conun/sdk";
 import type { ComponentChildren, JSX } from "preact";
-import { duration, shortNumber, wholeNumber } from "../../core/format.ts";
+import { duration, percent, shortNumber, wholeNumber } from "../../core/format.ts";
 import { isJudgedByVotes } from "../../core/new-terms.ts";
 import { Con } from "../../parts/amount.tsx";
 import { PriceWorth } from "../../parts/worth.tsx";
@@ -31,12 +31,18 @@ function limitLine({ measured, tasks, spec }: Estimate): readonly Line[] {
   return [{ name: t.limit, value: t.limitValue(shortNumber(Math.floor(times), language.value)), note: t.limitNote }];
 }
 
-/** What a confidence costs. */
-function checksLine({ checksPerWorker, measured, tasks }: Estimate): readonly Line[] {
+/** What the checks cost in CON. */
+function auditsLine({ auditShare }: Estimate): readonly Line[] {
+  if (auditShare === 0) return [];
+  return [{ name: t.audits, value: t.auditsValue(percent(auditShare, language.value, 2)), note: t.auditsNote }];
+}
+
+/** What the checks cost in time. */
+function checksLine({ checksPerWorker, auditShare, measured, tasks }: Estimate): readonly Line[] {
   if (checksPerWorker === undefined) return [];
   const value = tasks <= checksPerWorker ? t.allChecks : t.checksValue(wholeNumber(checksPerWorker, language.value));
   const seconds = (measured?.seconds ?? 0) * Math.min(tasks, checksPerWorker);
-  return [{ name: t.checks, value, note: t.checksNote(lengthOf(seconds)) }];
+  return [{ name: t.checks, value, note: (auditShare === 0 ? t.checksNote : t.auditedChecksNote)(lengthOf(seconds)) }];
 }
 
 function judgeLine({ spec }: Estimate): Line {
@@ -69,6 +75,7 @@ export function CostPart({ desk }: { readonly desk: Desk }): JSX.Element | null 
     ...noticeLines(estimate),
     ...limitLine(estimate),
     ...checksLine(estimate),
+    ...auditsLine(estimate),
     judgeLine(estimate),
   ];
   return (

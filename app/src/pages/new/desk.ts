@@ -1,7 +1,7 @@
 import type { Estimate } from "@conun/sdk";
 import type { LikelySecret } from "@conun/sdk/scripts";
 import { effect, signal } from "@preact/signals";
-import { type Brought, type Draft, mergeFiles } from "../../core/new-draft.ts";
+import { type Brought, type Draft, mergeFiles, withoutPreset } from "../../core/new-draft.ts";
 import type { Seen } from "../../core/new-inputs.ts";
 import { randomName } from "../../core/random.ts";
 import { network } from "../../data/network.ts";
@@ -37,7 +37,7 @@ export class Desk {
   readonly secrets = signal<readonly LikelySecret[]>([]);
   /** The findings that the user means to send. */
   readonly intendedSecrets = signal<readonly LikelySecret[]>([]);
-  /** Paths of the files that the last addition replaced. */
+  /** Paths that the last addition had in common with earlier files. */
   readonly overwritten = signal<{ readonly part: "data" | "inputs"; readonly paths: readonly string[] } | undefined>(
     undefined,
   );
@@ -94,7 +94,8 @@ export class Desk {
 
   change(next: Partial<Draft>): void {
     const before = this.draft.peek();
-    const draft = { ...before, ...next } as Draft;
+    const kept = before !== undefined && next.program !== undefined ? withoutPreset(before) : before;
+    const draft = { ...kept, ...next } as Draft;
     if (draft.program !== before?.program || draft.data !== before.data) this.version++;
     if (Object.keys(next).some((part) => part !== "title")) this.isSure.value = false;
     if (draft.data !== before?.data || draft.inputs !== before.inputs) this.overwritten.value = undefined;
@@ -106,7 +107,9 @@ export class Desk {
     const { data = [], inputs } = this.draft.peek() ?? {};
     const known = part === "data" ? data : inputs?.from === "files" ? inputs.files : [];
     const { files, overwritten } = mergeFiles(known, added);
-    this.change(part === "data" ? { data: files } : { inputs: { from: "files", files } });
+    if (part === "data") this.change({ data: files });
+    // Two folders of samples often have the same file names, and replacing an input would drop its task.
+    else if (overwritten.length === 0) this.change({ inputs: { from: "files", files } });
     this.overwritten.value = { part, paths: overwritten };
   }
 

@@ -27,6 +27,11 @@ export const EXAMPLES: readonly Example[] = ["script", "table", "picture"];
 
 /** What a click on an example puts on the desk. */
 export async function exampleOf(example: Example): Promise<Draft> {
+  const draft = await draftOf(example);
+  return { ...draft, preset: { title: draft.title, settings: draft.settings } };
+}
+
+async function draftOf(example: Example): Promise<Draft> {
   const rest = { title: t[example], data: [], settings: {}, columns: undefined };
   if (example === "script") {
     return {

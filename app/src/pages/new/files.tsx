@@ -41,7 +41,7 @@ export function Pick({ label, take, what = "one", accept, strong = false }: Pick
   );
 }
 
-/** Says which files the last addition replaced. */
+/** Says which data files the last addition replaced, or why no input files were added. */
 export function Overwritten({
   desk,
   part,
@@ -53,7 +53,7 @@ export function Overwritten({
   if (last?.part !== part || last.paths[0] === undefined) return null;
   return (
     <p class="notice stale" role="status">
-      {uploadWords.overwritten(last.paths.length, last.paths[0])}
+      {(part === "data" ? uploadWords.overwritten : uploadWords.nameTaken)(last.paths.length, last.paths[0])}
     </p>
   );
 }

@@ -16,7 +16,7 @@ export interface Kept {
 }
 
 /** Each part of a draft has a place of its own: some are large, and mostly others change. */
-const PARTS = ["title", "program", "data", "inputs", "settings", "columns", "project"] as const;
+const PARTS = ["title", "program", "data", "inputs", "settings", "columns", "project", "preset"] as const;
 const store = createStore("conun-new", "draft");
 
 /** Nothing where the browser keeps nothing, as in some private windows. */

@@ -1,10 +1,11 @@
 import type { Address, Estimate, JobSpec, PreparedRepost } from "@conun/sdk";
 import type { LikelySecret, Missing } from "@conun/sdk/scripts";
-import type { TableProblem } from "@conun/sdk/tables";
+import type { RowForm, TableProblem } from "@conun/sdk/tables";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import type { Draft, Setting } from "../../core/new-draft.ts";
 import type { ScriptFailure } from "../../core/new-failure.ts";
 import type { Seen } from "../../core/new-inputs.ts";
+import type { SettingCause } from "../../core/new-options.ts";
 import type { Output } from "../../core/outputs.ts";
 import type { Network } from "../../data/network.ts";
 
@@ -34,6 +35,8 @@ export type DraftWish = {
       readonly wish: "store";
       readonly requester: Address;
       readonly estimate: Estimate;
+      /** How the trial's tasks have read the rows of a table. */
+      readonly rows: RowForm | undefined;
       /** What the results are, for whoever shows them. */
       readonly mediaType: string;
       /** Whether the job may have been posted before. */
@@ -67,7 +70,7 @@ export interface Tried extends Output {
 /** Why something cannot be tried or stored. */
 export type Problem =
   | { readonly problem: "engine"; readonly language: ScriptLanguage }
-  | { readonly problem: "setting"; readonly setting: Setting }
+  | { readonly problem: "setting"; readonly setting: Setting; readonly why: SettingCause }
   | { readonly problem: "inputTooLarge"; readonly path: string }
   | { readonly problem: "table"; readonly table: TableProblem }
   | { readonly problem: "dataTooLarge" | "codeTooLarge" | "noText" | "noTasks" | "noRoom" | "secrets" }

@@ -90,11 +90,18 @@ async function drop(desk: Desk, event: DragEvent): Promise<void> {
   else await takeProgram(desk, only);
 }
 
+/** Keeps a program or inputs that the user has chosen while the example was loading. */
+function beginWith(desk: Desk, example: Parameters<Desk["change"]>[0]): void {
+  const chosen = desk.draft.peek();
+  if (chosen === undefined) desk.replace(example);
+  else for (const part of [example, chosen]) desk.change(part);
+}
+
 export default function New(): JSX.Element {
   const desk = useMemo(() => new Desk(), []);
   useEffect(() => {
     void desk.restore().then(async (found) => {
-      if (!found) desk.replace(await exampleOf("script"));
+      if (!found) beginWith(desk, await exampleOf("script"));
       const project = place.peek().query.get("project") ?? "";
       if (isJobId(project)) desk.change({ project });
     });

@@ -91,8 +91,9 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
     const wish = { wish: "store", draft, network: network(), version: desk.version, requester: conun.address } as const;
     const again = desk.sending.peek() !== undefined;
     const intended = desk.intendedSecrets.peek();
+    const rows = desk.trial.peek().seen?.table?.form;
     const stored = await desk.workshop.fulfil(
-      { ...wish, estimate, mediaType: mediaTypeOf(tried, draft.columns), key: desk.key, again, intended },
+      { ...wish, estimate, rows, mediaType: mediaTypeOf(tried, draft.columns), key: desk.key, again, intended },
       (news) => {
         if (news.news === "storing") step.value = { step: "storing", bytes: news.bytes, of: news.of };
       },

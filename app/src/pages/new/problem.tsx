@@ -3,6 +3,7 @@ import type { TableProblem } from "@conun/sdk/tables";
 import type { JSX } from "preact";
 import { bytes, shortNumber } from "../../core/format.ts";
 import { MOST_DATA_BYTES, MOST_INPUT_BYTES } from "../../core/new-limits.ts";
+import type { SettingCause } from "../../core/new-options.ts";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
@@ -34,6 +35,13 @@ function sdkWords({ code, message, hint }: Extract<Problem, { problem: "sdk" }>)
   return { message: code.startsWith("STORAGE") ? t.storage : t.cannot, details };
 }
 
+function settingAdvice(why: SettingCause): Omit<Words, "message"> {
+  if ("conflict" in why) return { details: why.conflict };
+  if (why.range === undefined) return { hint: why.kind === "amount" ? t.enterAmount : t.enterWhole };
+  const { min, max } = why.range;
+  return { hint: (why.kind === "integer" ? t.enterWholeIn : t.enterNumberIn)(String(min), String(max)) };
+}
+
 function tableProblem(table: TableProblem): Words {
   switch (table.kind) {
     case "empty":
@@ -45,6 +53,10 @@ function tableProblem(table: TableProblem): Words {
       return { message: tableWords.unclearHeader(table.line), hint: tableWords.unclearHeaderHint(table.line) };
     case "unclearRow":
       return { message: tableWords.unclearRow(table.line), hint: tableWords.unclearRowHint };
+    case "nameless":
+      return { message: tableWords.nameless, hint: tableWords.namelessHint };
+    case "sameNames":
+      return { message: tableWords.sameNames(table.line, table.name), hint: tableWords.sameNamesHint };
     case "quotes":
       return { message: tableWords.quotes(table.line), hint: tableWords.quotesHint };
     case "wide":
@@ -61,13 +73,14 @@ function wordsOf(problem: Problem, name: string): Words {
     case "engine":
       return { message: t.noEngine(LANGUAGES[problem.language]), hint: t.noEngineHint(name) };
     case "setting":
-      return { message: t.wrongSetting(t[problem.setting]) };
+      return { message: t.wrongSetting(t[problem.setting]), ...settingAdvice(problem.why) };
     case "inputTooLarge":
       return { message: t.inputTooLarge(problem.path, size(MOST_INPUT_BYTES)) };
     case "dataTooLarge":
     case "codeTooLarge":
       return { message: t[problem.problem](size(MOST_DATA_BYTES)) };
     case "noText":
+      return { message: t.noText, hint: t.noTextHint };
     case "noRoom":
     case "noTasks":
       return { message: t[problem.problem] };

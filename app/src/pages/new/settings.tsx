@@ -9,7 +9,7 @@ import type { Desk } from "./desk.ts";
 const MIB_PAGES = 16;
 
 /** What the SDK chooses where a field is empty. */
-function chosen(setting: Exclude<Setting, "resolver">, { spec, measured }: Estimate): string {
+function chosen(setting: Exclude<Setting, "resolver">, { spec, measured, confidence }: Estimate): string {
   switch (setting) {
     case "budget":
       return shortCon(spec.budget, language.value);
@@ -28,7 +28,7 @@ function chosen(setting: Exclude<Setting, "resolver">, { spec, measured }: Estim
     case "match-timeout":
       return "86400";
     case "confidence":
-      return "";
+      return String(confidence ?? "");
     case "seed":
       return String(measured?.seed ?? "");
   }

@@ -1,3 +1,4 @@
+import type { RowForm } from "@conun/sdk/tables";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
 import type { Inputs } from "../../core/new-draft.ts";
@@ -8,6 +9,7 @@ import type { Desk } from "./desk.ts";
 
 /** Lines that a note names. */
 const NAMED = 5;
+const FORMS: readonly RowForm[] = ["cells", "header", "objects"];
 
 function linesText(lines: readonly number[]): string {
   const named = lines.slice(0, NAMED).join(", ");
@@ -33,10 +35,11 @@ interface TableProps {
 
 /** What of a table is no task, and how to say otherwise. */
 export function TablePart({ desk, inputs }: TableProps): JSX.Element {
-  const { headerLine, allRows } = inputs;
+  const { headerLine, allRows, rows } = inputs;
   const { seen, problem } = desk.trial.value;
   const table = seen?.table;
-  const notes = table === undefined ? [] : notesOf(table);
+  const found = rows === undefined && table?.form !== undefined ? [t.foundForm(t[table.form])] : [];
+  const notes = table === undefined ? [] : [...found, ...notesOf(table)];
   const hasSummaries = table !== undefined && table.units.length + table.totals.length > 0;
   const isUnclear = problem?.problem === "table" && problem.table.kind === "unclearRow";
   const choices = hasSummaries || isUnclear || allRows !== undefined ? [true, false] : [];
@@ -61,6 +64,22 @@ export function TablePart({ desk, inputs }: TableProps): JSX.Element {
             })
           }
         />
+      </label>
+      <label>
+        {t.form}
+        <select
+          value={rows ?? ""}
+          onChange={({ currentTarget: { value } }) =>
+            desk.change({ inputs: { ...inputs, rows: FORMS.find((form) => form === value) } })
+          }
+        >
+          <option value="">{t.automatic}</option>
+          {FORMS.map((form) => (
+            <option key={form} value={form}>
+              {t[form]}
+            </option>
+          ))}
+        </select>
       </label>
       {choices.map((all) => (
         <label key={all}>

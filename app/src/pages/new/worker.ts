@@ -3,7 +3,7 @@ import { Posting } from "@conun/sdk/internal/request";
 import "../../older.ts";
 import { Conun, ConunError, type Hex, jobIdOf, type LoadedProgram, type PreparedRepost } from "@conun/sdk";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
-import { TableError } from "@conun/sdk/tables";
+import { type RowForm, TableError } from "@conun/sdk/tables";
 import { type TaskResult, trapName } from "@conun/vm";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
@@ -20,6 +20,7 @@ import { outputOf } from "../../core/outputs.ts";
 import { namesIn } from "../../core/posted.ts";
 import { keepPosted } from "../../data/posted.ts";
 import type { DraftWish, News, PostedBefore, Problem, RepostWish, StoredJob, Tried, Wish } from "./messages.ts";
+import { rowFormOf } from "./row-form.ts";
 
 type Done = Extract<News, { news: "done" }>["done"];
 
@@ -108,8 +109,12 @@ async function repost(wish: RepostWish): Promise<PreparedRepost> {
   }
 }
 
+const withRows = (draft: Draft, rows: RowForm | undefined): Draft =>
+  draft.inputs.from === "table" && rows !== undefined ? { ...draft, inputs: { ...draft.inputs, rows } } : draft;
+
 async function fulfil(wish: DraftWish): Promise<Done> {
-  const { draft, version } = wish;
+  const { version } = wish;
+  let draft = wish.wish === "store" ? withRows(wish.draft, wish.rows) : wish.draft;
   const secrets = await secretsIn(draft);
   if (wish.wish === "try") tell({ news: "secrets", secrets });
   else if (!areIntended(secrets, wish.intended)) throw new Stopped({ problem: "secrets" });
@@ -120,8 +125,12 @@ async function fulfil(wish: DraftWish): Promise<Done> {
   const conun = await connect(wish);
   try {
     const program = await programFor(conun, draft, version);
-    if (wish.wish === "store") return await store(conun, program, wish, seen.bytes);
+    if (wish.wish === "store") return await store(conun, program, { ...wish, draft }, seen.bytes);
     tell({ news: "running" });
+    if (draft.inputs.from === "table" && draft.inputs.rows === undefined) {
+      draft = withRows(draft, await rowFormOf(conun, program, draft.inputs, options));
+      if (draft !== wish.draft) tell({ news: "seen", seen: await seeInputs(draft.inputs) });
+    }
     const estimate = await conun.estimate(program, tasksOf(draft.inputs), {
       ...options,
       // What a project pays is no budget of the job's own, and pays no fees.
@@ -188,7 +197,7 @@ async function store(
 
 function problemOf(error: unknown): Problem {
   if (error instanceof Stopped) return error.problem;
-  if (error instanceof SettingWrong) return { problem: "setting", setting: error.setting };
+  if (error instanceof SettingWrong) return { problem: "setting", setting: error.setting, why: error.why };
   if (error instanceof InputTooLarge) return { problem: "inputTooLarge", path: error.path };
   if (error instanceof NoText) return { problem: "noText" };
   if (error instanceof TableError) return { problem: "table", table: error.problem };

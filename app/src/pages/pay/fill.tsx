@@ -9,15 +9,18 @@ import { useQuery } from "../../data/query.ts";
 import { TokenField } from "../../features/pay/hub.tsx";
 import { Lines } from "../../features/pay/lines.tsx";
 import { Money, moneyText, typedAmount } from "../../features/pay/money.tsx";
-import { inPayWords, said } from "../../features/pay/task.tsx";
+import { inPayWords, said, worded } from "../../features/pay/task.tsx";
+import { openVault } from "../../features/pay/unlock.tsx";
 import { Account } from "../../parts/account.tsx";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { payWords } from "../../text/pay/shared.ts";
 import { signer } from "../../wallet/account.ts";
+import { inWords } from "../../wallet/failure.ts";
 import { Field } from "../../wallet/field.tsx";
 import { Form } from "../../wallet/form.tsx";
 import { ask, type ModalProps } from "../../wallet/modal.tsx";
 import { useSameAccount } from "../../wallet/same-account.ts";
+import { tell } from "../../wallet/told.tsx";
 
 /** The place that the network names for getting CON. */
 export function GetCon(): JSX.Element | null {
@@ -36,6 +39,7 @@ export function GetCon(): JSX.Element | null {
  */
 export async function fill(offers: readonly HubChoice[], needed = 0n): Promise<void> {
   const { client, address = "0x" } = await signer();
+  await openVault();
   await ask(function Fill({ answer, close }: ModalProps<undefined>): JSX.Element {
     useSameAccount(close);
     const chosen = useSignal(offers[0] as HubChoice);
@@ -51,7 +55,12 @@ export async function fill(offers: readonly HubChoice[], needed = 0n): Promise<v
       const amount = typedAmount(typed.value, token);
       if (amount < leastDeposit) throw said(t.least(moneyText(leastDeposit, token)));
       const purse = await inPayWords(openPurse(client, address, chosen.value));
-      await inPayWords(purse.deposit(client, amount));
+      await purse.deposit(client, amount).catch(async (error: unknown) => {
+        const { depositing } = await purse.status();
+        if (depositing !== amount) throw worded(error);
+        // It can be neither cancelled nor changed now, and once it has arrived, another try would be a second deposit.
+        tell(`${inWords(worded(error)).message} ${t.arriving(moneyText(amount, token))}`);
+      });
       answer(undefined);
     };
     return (

@@ -1,6 +1,8 @@
 import type { Order, Payment } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { fullTime } from "../../core/format.ts";
 import { type Held, isFor } from "../../data/pay/purses.ts";
 import { Code } from "../../features/pay/code.tsx";
 import { offerFor } from "../../features/pay/hub.tsx";
@@ -8,6 +10,7 @@ import { moneyText } from "../../features/pay/money.tsx";
 import { Paid } from "../../features/pay/paid.tsx";
 import { Scanner } from "../../features/pay/scanner.tsx";
 import { codeOf, Problem, useTask } from "../../features/pay/task.tsx";
+import { language } from "../../text/language.ts";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { payWords } from "../../text/pay/shared.ts";
 import { Act } from "../../wallet/act.tsx";
@@ -32,16 +35,19 @@ export function Paying({ order, held: { purse, status, payments }, back }: Payin
   const isSlow = useSignal(false);
   /** The hub's answer, which is shown before the books are read again. */
   const answered = useSignal<Payment | undefined>(undefined);
-  /** Of a standing order that is to be paid once more: the payment that is behind. */
-  const behind = useSignal<string | undefined>(undefined);
+  /** The payment that this visit made or saw open. Of a reusable order, no other one is shown as paid. */
+  const current = useRef<string | undefined>(undefined);
   const last = answered.value ?? payments.find((one) => isFor(one, order));
-  const payment = last?.id === behind.value ? undefined : last;
+  if (last !== undefined && (last.state === "open" || last === answered.value)) current.current = last.id;
+  const dismissed = useSignal<string | undefined>(undefined);
+  const isEarlier = order.standing && (last?.id !== current.current || last?.id === dismissed.value);
+  const payment = isEarlier ? undefined : last;
   const pay = (): void =>
     paying.run(async () => {
       isSlow.value = payment !== undefined;
       const timer = setTimeout(() => (isSlow.value = true), PATIENCE_MS);
       try {
-        answered.value = await purse.pay(order, { again: payment === undefined && last !== undefined });
+        answered.value = await purse.pay(order, { again: payment === undefined });
       } catch (error) {
         if (!UNANSWERED.includes(codeOf(error))) throw error;
       } finally {
@@ -49,9 +55,18 @@ export function Paying({ order, held: { purse, status, payments }, back }: Payin
       }
     });
   const again = (): void => {
-    behind.value = last?.id;
+    if (last?.state !== "paid") return;
+    dismissed.value = last.id;
     answered.value = undefined;
   };
+  // A customer who returns to this tab or installed app has not paid for the new visit.
+  useEffect(() => {
+    const onHidden = (): void => {
+      if (order.standing && document.hidden) again();
+    };
+    document.addEventListener("visibilitychange", onHidden);
+    return () => document.removeEventListener("visibilitychange", onHidden);
+  });
 
   if (payment?.state === "paid") {
     return (
@@ -107,10 +122,14 @@ export function Paying({ order, held: { purse, status, payments }, back }: Payin
     );
   }
   const missing = paying.busy ? 0n : order.amount - status.balance;
-  const topUp = async (): Promise<void> => fill([await offerFor(order.hub, order.token, purse.hubUrl)], missing);
+  const topUp = async (): Promise<void> =>
+    fill([await offerFor(order.hub, order.token, purse.hubUrl)], status.depositing || missing);
   return (
     <>
       <Bill order={order} token={token} />
+      {last?.state === "paid" ? (
+        <p class="notice stale">{t.paidEarlier(fullTime(last.at / 1000, language.value))}</p>
+      ) : null}
       {back === undefined ? null : <p class="note">{t.thenBack(back.host)}</p>}
       <Problem error={paying.failed} />
       {missing > 0n ? (

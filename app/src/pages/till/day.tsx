@@ -12,7 +12,7 @@ import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
 import { Act } from "../../wallet/act.tsx";
-import { askRefund, refundable, sendRefund } from "./refund.tsx";
+import { askRefund, refundable, refundText, sendRefund } from "./refund.tsx";
 import "../../features/pay/pay.css";
 import "./till.css";
 
@@ -20,6 +20,7 @@ const SHOWN = 10;
 
 function Row({ till, sale }: { readonly till: Till; readonly sale: Sale }): JSX.Element {
   const { order, at, payer, refunds, number } = sale;
+  const isPending = refunds.some(({ state }) => state === "open");
   return (
     <li>
       <span>{order.text || t.sale(number)}</span>
@@ -28,14 +29,16 @@ function Row({ till, sale }: { readonly till: Till; readonly sale: Sale }): JSX.
         {new Date(at).toLocaleTimeString(language.value)} · {shortHex(payer)}
       </small>
       <div>
-        {refundable(sale) === 0n ? null : <Act kind="plain" label={t.refund} run={() => askRefund(till, sale)} />}
+        {refundable(sale) === 0n || isPending ? null : (
+          <Act kind="plain" label={t.refund} run={() => askRefund(till, sale)} />
+        )}
       </div>
-      {refunds.map(({ id, amount, state }, place) => (
-        <Fragment key={id}>
-          <small>{(state === "paid" ? t.refunded : t.refundOpen)(moneyText(amount, till.token))}</small>
+      {refunds.map((refund, place) => (
+        <Fragment key={refund.id}>
+          <small>{refundText(till, refund)}</small>
           <div>
-            {state === "paid" ? null : (
-              <Act kind="plain" label={common.retry} run={() => sendRefund(till, sale, place, amount)} />
+            {refund.state === "paid" ? null : (
+              <Act kind="plain" label={common.retry} run={() => sendRefund(till, sale, place, refund.amount)} />
             )}
           </div>
         </Fragment>
@@ -51,6 +54,7 @@ export function Day({ till }: { readonly till: Till }): JSX.Element {
   const shown = useSignal(SHOWN);
   const day = chosen.value || dayOf(Date.now());
   const { data: sales = [], error } = useBooks(() => salesOn(till, day), [day]);
+  const { data: net } = useBooks(() => till.net({ day }), [day]);
   const total = sales.reduce((sum, { order }) => sum + order.amount, 0n);
   const download = async (): Promise<void> => save([new Blob([await till.csv({ day })])], `sales-${day}.csv`);
   return (
@@ -67,6 +71,7 @@ export function Day({ till }: { readonly till: Till }): JSX.Element {
       </header>
       <Problem error={error} />
       <p class="note">{t.daySum(sales.length, moneyText(total, till.token))}</p>
+      {net === undefined ? null : <p class="note">{t.dayNet(moneyText(net, till.token))}</p>}
       <ul class="pay-rows">
         {sales.slice(0, shown.value).map((sale) => (
           <Row key={sale.id} till={till} sale={sale} />

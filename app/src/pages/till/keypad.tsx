@@ -1,4 +1,5 @@
 import type { Till } from "@conun/sdk/pay";
+import { TEXT_BYTES } from "@conun/sdk/pay/parts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
@@ -8,7 +9,7 @@ import { tokenName, typedAmount } from "../../features/pay/money.tsx";
 import { Problem, useTask } from "../../features/pay/task.tsx";
 import { payWords } from "../../text/pay/shared.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
-import { Field } from "../../wallet/field.tsx";
+import { LineField } from "./line-field.tsx";
 import { showStanding } from "./standing.tsx";
 import "./till.css";
 
@@ -52,7 +53,7 @@ export function Keypad({ till }: { readonly till: Till }): JSX.Element {
           </button>
         ))}
       </div>
-      <Field label={t.forWhat} value={text.value} onInput={(value) => (text.value = value)} />
+      <LineField label={t.forWhat} text={text} bytes={TEXT_BYTES} />
       <Problem error={task.failed} />
       <button type="submit" class="button" aria-disabled={task.busy}>
         {task.busy ? t.askingForCover : t.charge}

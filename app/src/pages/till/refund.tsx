@@ -1,13 +1,14 @@
 import { formatAmount, type Sale, type Till } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { useEffect, useMemo } from "preact/hooks";
 import { Lines } from "../../features/pay/lines.tsx";
 import { Money, moneyText, typedAmount } from "../../features/pay/money.tsx";
 import { codeOf, inPayWords, worded } from "../../features/pay/task.tsx";
 import { Account } from "../../parts/account.tsx";
 import { payWords } from "../../text/pay/shared.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
-import { signer, unlessClosed } from "../../wallet/account.ts";
+import { Closed, signer } from "../../wallet/account.ts";
 import { Field } from "../../wallet/field.tsx";
 import { Form } from "../../wallet/form.tsx";
 import { ask, type ModalProps } from "../../wallet/modal.tsx";
@@ -15,6 +16,9 @@ import { tell } from "../../wallet/told.tsx";
 
 export const refundable = ({ order, refunds }: Sale): bigint =>
   refunds.reduce((left, { amount }) => left - amount, order.amount);
+
+export const refundText = ({ token }: Till, { state, amount }: Sale["refunds"][number]): string =>
+  (state === "paid" ? t.refunded : t.refundOpen)(moneyText(amount, token));
 
 /** Asks whether the merchant's wallet is to pay. Throws Closed. */
 const agreeToWallet = (price: string): Promise<undefined> =>
@@ -25,8 +29,14 @@ const agreeToWallet = (price: string): Promise<undefined> =>
   ));
 
 /** Pays a refund out of the takings, or else the merchant's wallet. Its place among the sale's names it, so it is paid once. */
-export async function sendRefund(till: Till, sale: Sale, place: number, amount: bigint): Promise<void> {
-  const terms = { amount, ref: `place ${place}` };
+export async function sendRefund(
+  till: Till,
+  sale: Sale,
+  place: number,
+  amount: bigint,
+  signal?: AbortSignal,
+): Promise<void> {
+  const terms = { amount, ref: `place ${place}`, signal };
   const price = moneyText(amount, till.token);
   await till.refund(sale.id, terms).catch(async (error: unknown) => {
     if (codeOf(error) !== "PAY_TAKINGS_SHORT") throw worded(error);
@@ -40,8 +50,17 @@ export async function sendRefund(till: Till, sale: Sale, place: number, amount: 
 export const askRefund = (till: Till, sale: Sale): Promise<undefined> =>
   ask(function Refund({ answer, close }: ModalProps<undefined>): JSX.Element {
     const typed = useSignal(formatAmount(refundable(sale), till.token));
+    const closing = useMemo(() => new AbortController(), []);
+    useEffect(() => () => closing.abort(), []);
+    const place = sale.refunds.length;
     const run = async (): Promise<void> => {
-      await unlessClosed(sendRefund(till, sale, sale.refunds.length, typedAmount(typed.value, till.token)));
+      const amount = typedAmount(typed.value, till.token);
+      await sendRefund(till, sale, place, amount, closing.signal).catch(async (error: unknown) => {
+        const signed = (await till.sale(sale.id))?.refunds[place];
+        if (signed === undefined && !(error instanceof Closed)) throw error;
+        // A signed refund can be neither cancelled nor changed, so the dialog must not stay to offer that.
+        if (signed !== undefined) tell(refundText(till, signed));
+      });
       answer(undefined);
     };
     return (
@@ -52,6 +71,9 @@ export const askRefund = (till: Till, sale: Sale): Promise<undefined> =>
             [t.customer, <Account address={sale.payer} />],
           ]}
         />
+        {sale.refunds.map((earlier) => (
+          <p key={earlier.id}>{refundText(till, earlier)}</p>
+        ))}
         <Field
           label={payWords.amount}
           note={t.refundNote}

@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
 import { approveTill, Till } from "@conun/sdk/pay";
+import { NAME_BYTES } from "@conun/sdk/pay/parts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
@@ -10,6 +11,7 @@ import { chainClient } from "../../data/client.ts";
 import { isAddress } from "../../data/ethers.ts";
 import { network } from "../../data/network.ts";
 import type { HubChoice } from "../../data/pay/hub.ts";
+import { withEncryptedKey } from "../../data/pay/keys.ts";
 import { shelve } from "../../data/pay/store.ts";
 import { askForPersistence } from "../../data/persistence.ts";
 import { Code } from "../../features/pay/code.tsx";
@@ -17,6 +19,7 @@ import { askHub, TokenField, usualOffers } from "../../features/pay/hub.tsx";
 import { Lines } from "../../features/pay/lines.tsx";
 import { Scanner } from "../../features/pay/scanner.tsx";
 import { Problem, said, useTask } from "../../features/pay/task.tsx";
+import { openVault } from "../../features/pay/unlock.tsx";
 import { Page } from "../../parts/page.tsx";
 import { common } from "../../text/common.ts";
 import { meWords } from "../../text/me.ts";
@@ -27,6 +30,7 @@ import { Act } from "../../wallet/act.tsx";
 import { Field } from "../../wallet/field.tsx";
 import { ask, HEADING, type ModalProps } from "../../wallet/modal.tsx";
 import { feeText } from "./approval.tsx";
+import { LineField } from "./line-field.tsx";
 import "../../features/pay/pay.css";
 
 /** The merchant's signature of a request: from the wallet here, or from one on another device. Throws Closed. */
@@ -69,9 +73,10 @@ export function SetUp({ earlier }: { readonly earlier: number }): JSX.Element {
     const address = merchant.value.trim() as Address;
     const refusal = refusalOf(address, { own: "", deployment: network().deployment, isAddress });
     if (refusal !== undefined) throw said(meWords[refusal]);
+    await openVault();
     askForPersistence();
     await Till.open({
-      store: await shelve("till", [earlier, hub, token.address, address]),
+      store: withEncryptedKey(await shelve("till", [earlier, hub, token.address, address])),
       client: await chainClient(),
       merchant: { address, approve: (request) => approvalOf(address, request) },
       name: name.value.trim(),
@@ -90,7 +95,7 @@ export function SetUp({ earlier }: { readonly earlier: number }): JSX.Element {
       <div class="pay-column">
         {offer === undefined ? null : (
           <div>
-            <Field label={t.name} note={t.nameNote} value={name.value} onInput={(text) => (name.value = text)} />
+            <LineField label={t.name} note={t.nameNote} text={name} bytes={NAME_BYTES} />
             <Field
               label={t.merchant}
               note={t.merchantNote}

@@ -6,6 +6,7 @@ import { shortHex } from "../../core/format.ts";
 import { readTills } from "../../data/pay/tills.ts";
 import { useBooks, useSync } from "../../data/pay/use-books.ts";
 import { Problem } from "../../features/pay/task.tsx";
+import { Unlocked } from "../../features/pay/unlock.tsx";
 import { Loading } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
 import { tillWords as t } from "../../text/pay/till.ts";
@@ -61,10 +62,18 @@ function Counter({ till, isNewest }: { readonly till: Till; readonly isNewest: b
 
 /** This browser's till, or the way to one; or a till's request to the merchant whose wallet is here. */
 export default function TillPage(): JSX.Element {
+  const request = place.value.query.get("approve");
+  if (request !== null) return <Approval key={request} request={request} />;
+  return (
+    <Unlocked title={t.title}>
+      <Terminals />
+    </Unlocked>
+  );
+}
+
+function Terminals(): JSX.Element {
   const { query } = place.value;
   const { data: tills, error } = useBooks(readTills);
-  const request = query.get("approve");
-  if (request !== null) return <Approval key={request} request={request} />;
   if (tills === undefined)
     return <Page title={t.title}>{error === undefined ? <Loading /> : <Problem error={error} />}</Page>;
   const till = tills.find(({ id }) => id === query.get("till")) ?? tills.at(-1);

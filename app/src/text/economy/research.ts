@@ -108,7 +108,7 @@ export const research = texts({
     announced: (sum, from) => `${sum} 예고됨, ${from}부터 지급 가능`,
     payAnnounced: (sum) => `예고한 ${sum} 내기`,
     payAnnouncedNote: "누구나 할 수 있습니다. 프로젝트는 일주일에 가진 돈의 4분의 1까지만 내고, 나머지는 기다립니다.",
-    accepted: (settled, all) => `${all}개 가운데 ${settled}개 확정`,
+    accepted: (settled, all) => `묶음 ${all}개 가운데 ${settled}개 확정`,
 
     member: "이 프로젝트의 작업을 올릴 수 있습니다. 수수료가 없고 비용은 프로젝트가 냅니다.",
     postFor: "프로젝트 작업 올리기",

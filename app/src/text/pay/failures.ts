@@ -38,6 +38,8 @@ export const payFailures = texts({
     PAY_GUARANTEE_INVALID_hint: "Do not treat the order as paid.",
     PAY_TILL_STALE: "This terminal has been offline for 30 days.",
     PAY_TILL_STALE_hint: "Connect it to the internet and check its clock.",
+    PAY_PENDING: "An earlier refund or top-up is already signed, and can still go through.",
+    PAY_PENDING_hint: "Finish that one first, with the same amount.",
     PAY_REFUND_EXCEEDS: "This refund exceeds the limit for this sale.",
     PAY_REFUND_EXCEEDS_hint: "Refunds cannot add up to more than was paid. A sale can be refunded in up to 20 parts.",
     PAY_STORE_UNUSABLE: "The payment data stored in this browser cannot be used. Do not delete it.",
@@ -84,6 +86,8 @@ export const payFailures = texts({
     PAY_GUARANTEE_INVALID_hint: "결제된 것으로 여기지 마세요.",
     PAY_TILL_STALE: "계산대가 30일 동안 네트워크를 확인하지 못했습니다.",
     PAY_TILL_STALE_hint: "인터넷에 연결하고 시계를 확인하세요.",
+    PAY_PENDING: "먼저 서명한 환불이나 충전이 아직 처리될 수 있습니다.",
+    PAY_PENDING_hint: "같은 금액으로 그것부터 마치세요.",
     PAY_REFUND_EXCEEDS: "이 판매에서 그만큼은 환불할 수 없습니다.",
     PAY_REFUND_EXCEEDS_hint:
       "환불 합계는 결제 금액을 넘을 수 없습니다. 판매 한 건은 20번까지 나누어 환불할 수 있습니다.",

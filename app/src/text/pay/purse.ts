@@ -14,7 +14,7 @@ export const purseWords = texts({
     topUp: "Top up",
     filling: "Your wallet signs, then the network confirms the payment. This may take a few minutes …",
     fillNote:
-      "The hub can take only payments that this device signs. Anyone who has the device can spend the balance, like cash.",
+      "The hub can take only payments that this device signs. Anyone who can unlock this page can spend the balance.",
     otherHub:
       "This network does not list this hub. If the hub stops responding, withdrawing your balance takes 30 days.",
     least: (amount: string) => `This hub requires at least ${amount}.`,
@@ -62,6 +62,7 @@ export const purseWords = texts({
     tillCutOff: "Is the shop's terminal offline?",
     showGuarantee: "If the terminal does not show the order as paid, let it scan this code. This code is not a ticket.",
     payAgain: "Pay again",
+    paidEarlier: (when: string) => `This is a new payment. You last used this link on ${when}.`,
     thenBack: (host: string) => `Afterwards you can go back to ${host}.`,
     backTo: (host: string) => `Back to ${host} for your purchase`,
     lost: "Lost a phone?",
@@ -93,7 +94,7 @@ export const purseWords = texts({
     topUp: "충전하기",
     filling: "지갑이 서명하면 네트워크가 확인합니다. 몇 분 걸릴 수 있습니다 …",
     fillNote:
-      "허브는 이 기기가 서명한 만큼만 가져갈 수 있습니다. 현금처럼, 기기를 가진 사람은 누구나 결제할 수 있습니다.",
+      "허브는 이 기기가 서명한 만큼만 가져갈 수 있습니다. 이 페이지의 잠금을 풀 수 있는 사람은 누구나 결제할 수 있습니다.",
     otherHub: "네트워크가 지정한 허브가 아닙니다. 허브가 응답하지 않으면 잔액을 돌려받는 데 30일이 걸립니다.",
     least: (amount: string) => `이 허브의 최소 충전 금액은 ${amount}입니다.`,
     fromWallet: "출금 지갑",
@@ -138,6 +139,7 @@ export const purseWords = texts({
     tillCutOff: "계산대의 연결이 끊겼나요?",
     showGuarantee: "계산대에 결제 완료가 뜨지 않으면 이 코드를 보여 주세요. 티켓이 아닙니다.",
     payAgain: "한 번 더 결제",
+    paidEarlier: (when: string) => `새 결제입니다. 이 링크로 마지막에 결제한 때는 ${when}입니다.`,
     thenBack: (host: string) => `결제한 뒤 돌아갈 곳: ${host}`,
     backTo: (host: string) => `${host}에서 구매한 것 보기`,
     lost: "휴대폰을 잃어버렸나요?",

@@ -44,7 +44,8 @@ function termsText({ sharePercent, holdBackPercent, holdBackDays, minPayout, out
   const use = outlook?.firstDay;
   const earns =
     use === undefined ? "" : `${t.outlook(shortCon(BigInt(use.hourlyPay), language.value), use.busyPercent)} `;
-  const payout = t.payout(shortCon(BigInt(minPayout), language.value), duration(payoutSeconds, language.value));
+  const [least, interval] = [BigInt(minPayout), duration(payoutSeconds, language.value)];
+  const payout = least === 0n ? t.payoutOfAll(interval) : t.payout(shortCon(least, language.value), interval);
   return `${earns}${t.terms(sharePercent, holdBackPercent, holdBackDays)} ${payout}`;
 }
 

@@ -17,7 +17,9 @@ function Known({ job, open }: { readonly job: JobView; readonly open: Open }): J
   const states = useMemo(() => statesOf(job, chainTime()), [job]);
   if (!states.some(isReady)) return null;
   const situation = situationOf(countTasks(job, states));
-  return <Results {...{ job, states, situation, open }} findings={NO_FINDINGS} suspects={NO_SUSPECTS} />;
+  return (
+    <Results {...{ job, states, situation, open }} findings={NO_FINDINGS} suspects={NO_SUSPECTS} canRecompute={false} />
+  );
 }
 
 /** The results of a public job, as its machines have submitted them. */
