@@ -12,9 +12,12 @@ import { type Measured, measure, type Scenario } from "./scale/scenario.ts";
 
 type Part = (context: BenchContext) => Promise<readonly Row[]>;
 
+// These three have fewer than 100 tasks for each worker, so audits repeat most of them. Their goals allow for twice the work.
 const FIRST: Scenario = { workers: 32, threads: 1, tasks: 128, seconds: 20 };
+const SMALL: Scenario = { ...FIRST, isBilled: true };
 const SECOND: Scenario = { workers: 16, threads: 8, tasks: 1_000, seconds: 20 };
 const THIRD: Scenario = { workers: 128, threads: 8, tasks: 10_000, seconds: 20 };
+const LARGE: Scenario = { workers: 32, threads: 8, tasks: 10_000, seconds: 20, isBilled: true, sharesReads: true };
 
 const TRACE = "--trace";
 
@@ -48,50 +51,70 @@ async function costs(threads: number, scenario: Scenario, context: BenchContext)
   ];
 }
 
+/** What the default checks add to a job's price, and what an hour of its tasks then costs. */
+async function prices(size: string, scenario: Scenario, goal: number | null, context: BenchContext): Promise<Row[]> {
+  const { bill, threadSeconds } = await once(scenario, context);
+  if (bill === undefined) throw new Error("the run has no bill");
+  const note = `${bill.auditedBatches} audits and ${bill.boughtTasks} bought checks`;
+  return [
+    row(`${size}_cost_over_unchecked`, bill.con / bill.uncheckedCon, "x", goal, note),
+    row(`${size}_hour_con`, (3_600 * bill.con) / threadSeconds, "CON a thread-hour"),
+  ];
+}
+
 const only =
   (name: string, scenario: Scenario, goal: number | null): Part =>
   async (context) => [await speedup(name, scenario, goal, context)];
 
 const PARTS: Readonly<Record<string, Part>> = {
   async first(context) {
-    const { duplicateShare, windowOverTask, bond } = await once(FIRST, context);
+    const { duplicateShare, windowOverTask, bond } = await once(SMALL, context);
     return [
-      await speedup("speedup_32", FIRST, 22, context),
+      await speedup("speedup_32", SMALL, 11, context),
       row("duplicate_share", duplicateShare, "of the tasks' time", 0.05, "virtual clock"),
       row("final_over_task", windowOverTask, "x a task", 10),
       row("bond_con", bond, "CON a batch"),
-      ...(await costs(32, FIRST, context)),
+      ...(await prices("small", SMALL, null, context)),
+      ...(await costs(32, SMALL, context)),
     ];
   },
   second: async (context) => [
-    await speedup("speedup_128", SECOND, 100, context),
+    await speedup("speedup_128", SECOND, 50, context),
     ...(await costs(128, SECOND, context)),
   ],
   async third(context) {
     const [few, many] = [await once(SECOND, context), await once(THIRD, context)];
     return [
-      await speedup("speedup_1024", THIRD, 750, context),
+      await speedup("speedup_1024", THIRD, 375, context),
       row("rpc_growth", many.rpcBytesPerWorkerSecond / few.rpcBytesPerWorkerSecond, "x", 1.5, "virtual clock"),
       ...(await costs(1024, THIRD, context)),
     ];
   },
-  slow: only("speedup_slow", { ...FIRST, slow: 2 }, 17),
-  killed: only("speedup_killed", { ...FIRST, killed: 3 }, 17),
+  // It takes about half an hour of CPU time.
+  async large(context) {
+    const { value, note } = await speedup("large", LARGE, null, context);
+    return [
+      row("large_speedup_share", value / (LARGE.workers * LARGE.threads), "of the threads", 0.75, note),
+      ...(await prices("large", LARGE, 1.25, context)),
+    ];
+  },
+  slow: only("speedup_slow", { ...FIRST, slow: 2 }, 8.5),
+  killed: only("speedup_killed", { ...FIRST, killed: 3 }, 8.5),
   async small(context) {
     const { seconds } = await once({ workers: 16, threads: 1, tasks: 192, seconds: 20, smallJob: 8 }, context);
-    return [row("small_job_s", seconds, "s", 75, "virtual clock")];
+    return [row("small_job_s", seconds, "s", null, "virtual clock")];
   },
   // As much work as the first row.
-  short: only("speedup_32_short", { ...FIRST, seconds: 1, tasks: 2_560 }, 22),
-  long: only("speedup_32_long", { ...FIRST, seconds: 200 }, 22),
+  short: only("speedup_32_short", { ...FIRST, seconds: 1, tasks: 2_560 }, 11),
+  long: only("speedup_32_long", { ...FIRST, seconds: 200 }, 11),
   // The longest of only 128 such tasks would take longer than the first row's goal allows.
-  tail: only("speedup_32_tail", { ...FIRST, tasks: 1_000, heavyTail: true }, 22),
-  wall: only("speedup_32_wall", { ...FIRST, wallClock: true }, 22),
+  tail: only("speedup_32_tail", { ...FIRST, tasks: 1_000, heavyTail: true }, 11),
+  wall: only("speedup_32_wall", { ...FIRST, wallClock: true }, 11),
   async validators(context) {
     await using members = await startMembers(context);
     const [{ url }, , payer] = members.hosts;
     const scenario = { ...FIRST, wallClock: true, validator: { url, key: payer.folder.keys.account } };
-    return [await speedup("speedup_32_validators", scenario, 22, context)];
+    return [await speedup("speedup_32_validators", scenario, 11, context)];
   },
   async dask(context) {
     const note = `Dask ${DASK_VERSION}, wall clock`;

@@ -1,74 +1,53 @@
-// How many jobs end entirely right beside a worker that is wrong in a tenth of its results. It runs the samplers as the spot
-// checker does; one wrong result that is drawn corrects all of them.
-import { checksFor } from "../../sdk/src/requester/verify/confidence.ts";
-import { CHECKED_SHARE, Sampling } from "../../sdk/src/requester/verify/sampling.ts";
-import { WorkerSamples } from "../../sdk/src/requester/verify/worker-samples.ts";
+// How many default jobs end entirely right, where one of three owners forges a tenth of its results.
+import { runIsolated } from "../lib/isolated.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { seeded } from "../lib/seeded.ts";
+import { FORGERS, type ForgedJob, type ForgedOutcome, type Forger, type RealJob } from "./forgers.ts";
+import { rightShare } from "./sampled-jobs.ts";
 
-const JOBS = 50_000;
-const TASKS = 1_000;
-const WORKERS = 3;
-/** As in `bench checks`. */
-const BATCH_SIZE = Math.ceil(TASKS / 12);
-const WRONG_SHARE = 0.1;
-const CONFIDENCE = 0.99;
+const GOAL = 0.99;
+const SAMPLED_JOBS = 20_000;
+const TASKS = [40, 1_000];
+/** The requester's machine samples quick tasks, and slow ones are audited. */
+const SECONDS = [0.05, 20];
+const READERS = { default: false, away: true } as const;
 
-interface Reader {
-  readonly confidence?: number;
-  /** Whether it holds each batch back until its checks have passed. */
-  readonly waits?: boolean;
+/** A real job takes up to minutes of CPU time. */
+const REAL_JOBS: readonly RealJob[] = [
+  { tasks: 40, seconds: 20, forger: "batches" },
+  { tasks: 1_000, seconds: 0.05, forger: "last" },
+];
+
+const casesOf = (isAway: boolean): ForgedJob[] =>
+  (Object.keys(FORGERS) as Forger[]).flatMap((forger) =>
+    TASKS.flatMap((tasks) => SECONDS.map((seconds) => ({ tasks, seconds, forger, isAway }))),
+  );
+
+const describe = ({ tasks, seconds, forger }: RealJob): string => `${tasks} tasks of ${seconds} s, forger "${forger}"`;
+
+/** The worst case for each reader, over enough jobs to tell 0.99 from less. */
+export async function sampledRows({ log }: BenchContext): Promise<Row[]> {
+  return Object.entries(READERS).map(([reader, isAway]) => {
+    const shares = casesOf(isAway).map((job) => {
+      const share = rightShare(job, SAMPLED_JOBS);
+      log(`${reader}, ${describe(job)}: ${share}`);
+      return { job, share };
+    });
+    const { job, share } = shares.reduce((worst, one) => (one.share < worst.share ? one : worst));
+    const note = `planner and sampler only; ${SAMPLED_JOBS} jobs in each of ${shares.length} cases; the worst is ${describe(job)}`;
+    return { name: `${reader}_right_share`, value: Number(share.toFixed(4)), unit: "of the jobs", goal: GOAL, note };
+  });
 }
 
-interface Outcome {
-  readonly isRight: boolean;
-  /** Tasks that were drawn, without the corrections. */
-  readonly drawn: number;
-}
-
-function play({ confidence, waits = false }: Reader, random: () => number): Outcome {
-  const sampling = new Sampling({ taskCount: BigInt(TASKS), batchSize: BATCH_SIZE }, CHECKED_SHARE, random);
-  const samples = confidence === undefined ? undefined : new WorkerSamples<number>(checksFor(confidence), random);
-  const faulty = Math.floor(random() * WORKERS);
-  const [wrong, drawn] = [new Set<number>(), new Set<number>()];
-  for (let batch = 0; batch * BATCH_SIZE < TASKS; batch++) {
-    const worker = batch % WORKERS;
-    const [first, end] = [batch * BATCH_SIZE, Math.min(TASKS, (batch + 1) * BATCH_SIZE)];
-    for (let task = first; task < end; task++) {
-      if (worker === faulty && random() < WRONG_SHARE) wrong.add(task);
-      samples?.add(`${worker}`, () => task);
-    }
-    const usual = sampling.arrived(`${worker}`, batch, new Array<boolean>(end - first).fill(false), waits);
-    for (const task of [...usual, ...(samples?.draw(waits ? 1 : end / TASKS) ?? [])]) drawn.add(task);
+/** So few jobs can show only that the whole product does what its sampler promises. */
+export async function awayRows(context: BenchContext): Promise<Row[]> {
+  const outcomes: ForgedOutcome[] = [];
+  for (const job of REAL_JOBS) {
+    const outcome = await runIsolated<ForgedOutcome>(new URL("./forged-main.ts", import.meta.url), job, context);
+    context.log(`${describe(job)}: ${JSON.stringify(outcome)}`);
+    if (outcome.forged > 0) outcomes.push(outcome);
   }
-  return { isRight: wrong.size === 0 || [...wrong].some((task) => drawn.has(task)), drawn: drawn.size };
-}
-
-function rowsOf(name: string, reader: Reader): [right: Row, checked: Row] {
-  const random = seeded(name);
-  const outcomes = Array.from({ length: JOBS }, () => play(reader, random));
-  const right = outcomes.filter(({ isRight }) => isRight).length / JOBS;
-  const checked = outcomes.reduce((sum, { drawn }) => sum + drawn, 0) / JOBS / TASKS;
-  const error = Math.sqrt((right * (1 - right)) / JOBS);
-  const note = `${JOBS} jobs; standard error ${error.toPrecision(1)}`;
-  return [
-    {
-      name: `${name}_right_share`,
-      value: Number(right.toFixed(4)),
-      unit: "of the jobs",
-      goal: reader.confidence ?? null,
-      note,
-    },
-    { name: `${name}_checked_share`, value: Number(checked.toFixed(3)), unit: "of the tasks", goal: null },
-  ];
-}
-
-export async function confidenceRows({ log }: BenchContext): Promise<Row[]> {
-  log(`sampling ${JOBS} jobs for each of three readers`);
-  const [usual] = rowsOf("default", {});
-  return [
-    ...rowsOf("confident", { confidence: CONFIDENCE }),
-    ...rowsOf("confident_waiting", { confidence: CONFIDENCE, waits: true }),
-    usual,
-  ];
+  const total = (key: keyof ForgedOutcome): number => outcomes.reduce((sum, one) => sum + one[key], 0);
+  const value = outcomes.filter(({ wrong }) => wrong === 0).length / outcomes.length;
+  const note = `real workers and contracts; ${outcomes.length} jobs with ${total("forged")} forged results, of which ${total("forgedPaid")} were paid`;
+  return [{ name: "away_real_right_share", value, unit: "of the jobs", goal: null, note }];
 }

@@ -1,20 +1,10 @@
 // One run of a `LongScenario`, which is given as JSON. The command posts the job and ends; the relay does the rest.
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  type BatchState,
-  Conun,
-  clockEnd,
-  con,
-  createClient,
-  type JobSpec,
-  type LongRunState,
-  listDisputes,
-} from "@conun/sdk";
+import { Conun, con, createClient, type LongRunState } from "@conun/sdk";
 import { run as runCommand } from "../../cli/src/run.ts";
 import { sum } from "../../sdk/src/protocol/amounts.ts";
 import { isHeld } from "../../sdk/src/protocol/attempts.ts";
-import { isBatchEvent, reduceBatch, untouched } from "../../sdk/src/protocol/batch.ts";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";
 import { setStride } from "../../test/lib/simulation/clock.ts";
 import { counterInput, counterOutput, runCounter } from "../../test/lib/simulation/counter-program.ts";
@@ -117,37 +107,15 @@ async function untilEnded(): Promise<void> {
 async function untilSettled(): Promise<void> {
   for (let skips = 0; skips < SKIPS.most; ) {
     await sleep(60_000);
-    const held = (await batches()).flatMap(({ assignments }) => assignments.filter(isHeld));
+    const held = (await chain.batches()).flatMap(({ assignments }) => assignments.filter(isHeld));
     log(`${Math.round(elapsed())} s: ${held.length} results are unsettled`);
     if (held.length === 0) return;
     if (workers.some(({ machine }) => machine.running.size > 0)) continue;
-    setStride(Math.max(SKIPS.seconds, await secondsToLastDeadline()));
+    setStride(Math.max(SKIPS.seconds, await chain.secondsToLastDeadline()));
     await sleep(1_000);
     setStride(BLOCK_SECONDS);
     skips++;
   }
-}
-
-/** Each challenge adds hours to the time in which a silent forger may answer the next one. */
-async function secondsToLastDeadline(): Promise<number> {
-  let last = 0;
-  for await (const { clock } of listDisputes(observer.client, {})) {
-    if (clock.state !== "over") last = Math.max(last, clockEnd(clock));
-  }
-  return Math.ceil(last - Date.now() / 1000);
-}
-
-/** Of all jobs. */
-async function batches(): Promise<BatchState[]> {
-  await chain.update();
-  const specs = new Map(chain.named("JobPosted").map(({ jobId, spec }) => [jobId, spec]));
-  const found = new Map<string, BatchState>();
-  for (const event of chain.events.filter(isBatchEvent)) {
-    const spec = specs.get(event.jobId) as JobSpec;
-    const key = `${event.jobId} ${event.batch}`;
-    found.set(key, reduceBatch(spec, found.get(key) ?? untouched(spec, event.batch), event));
-  }
-  return [...found.values()];
 }
 
 function progressOf({ tasks, segments, confirmed, jobs }: LongRunState): string {
@@ -159,7 +127,7 @@ function progressOf({ tasks, segments, confirmed, jobs }: LongRunState): string 
 
 async function figures(state: LongRunState): Promise<LongMeasured> {
   const results = await Promise.all(state.tasks.map(({ index }) => run.result(index)));
-  const all = await batches();
+  const all = await chain.batches();
   const assignments = all.flatMap((batch) => batch.assignments);
   const by = (...wanted: Role[]) =>
     assignments.filter((one) =>

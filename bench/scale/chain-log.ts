@@ -1,5 +1,6 @@
 // What the chain says about a run.
-import { getWindowEnd, type JobId, type JobSpec } from "@conun/sdk";
+import { type BatchState, clockEnd, getWindowEnd, type JobId, type JobSpec, listDisputes } from "@conun/sdk";
+import { isBatchEvent, reduceBatch, untouched } from "../../sdk/src/protocol/batch.ts";
 import { MarketLog, type MarketLogEvent } from "../../test/lib/simulation/market-log.ts";
 import { median } from "../lib/figures.ts";
 
@@ -11,6 +12,28 @@ export class ChainLog extends MarketLog {
 
   async timeOf({ log }: MarketLogEvent): Promise<number> {
     return (await this.client.provider.getBlock(log.blockNumber))?.timestamp ?? Number.NaN;
+  }
+
+  /** The batches of all jobs, as they are now. */
+  async batches(): Promise<BatchState[]> {
+    await this.update();
+    const specs = new Map(this.named("JobPosted").map(({ jobId, spec }) => [jobId, spec]));
+    const found = new Map<string, BatchState>();
+    for (const event of this.events.filter(isBatchEvent)) {
+      const spec = specs.get(event.jobId) as JobSpec;
+      const key = `${event.jobId} ${event.batch}`;
+      found.set(key, reduceBatch(spec, found.get(key) ?? untouched(spec, event.batch), event));
+    }
+    return [...found.values()];
+  }
+
+  /** Each challenge adds hours to the time in which a silent forger may answer the next one. */
+  async secondsToLastDeadline(): Promise<number> {
+    let last = 0;
+    for await (const { clock } of listDisputes(this.client, {})) {
+      if (clock.state !== "over") last = Math.max(last, clockEnd(clock));
+    }
+    return Math.ceil(last - Date.now() / 1000);
   }
 
   /** Median seconds from the last reveals of a job to the ends of their windows. */

@@ -13,7 +13,7 @@ const PASSWORD = "a wallet of a benchmark";
 
 export type Services = Pick<Network, "rpc" | "deployment"> & { readonly storage: string };
 
-/** Writes the files of a `job map` into a new folder, and returns the command's arguments. */
+/** Writes the files of a `job map` into a new folder, and returns its arguments. Those from `--rpc` on suit any command. */
 export function mapArguments(
   { rpc, deployment, storage }: Services,
   requester: Wallet,
@@ -52,11 +52,17 @@ export async function mapWaitingTasks(
   const code = await run(args, { runtime: waitingRuntime(LOCAL_THREADS) });
   const seconds = (Date.now() - began) / 1000;
   if (code !== 0) throw new Error(`job map has exited with ${code}`);
-  const written = readdirSync(out).filter((name) => name.endsWith(".out"));
-  const outputs = written.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
-  for (const [task, name] of names.entries()) {
-    if (readFileSync(join(out, `${outputs[task]}`), "utf8") !== outputOf(name))
-      throw new Error(`task ${task} is wrong`);
-  }
+  const [wrong] = wrongTasks(out, names);
+  if (wrong !== undefined) throw new Error(`task ${wrong} is wrong`);
   return seconds;
+}
+
+/** The waiting tasks of these names whose file in a results folder is missing or wrong. */
+export function wrongTasks(out: string, names: readonly string[]): number[] {
+  const written = readdirSync(out).filter((name) => name.endsWith(".out"));
+  const files = new Map(written.map((name) => [Number.parseInt(name, 10), join(out, name)]));
+  return names.flatMap((name, task) => {
+    const file = files.get(task);
+    return file !== undefined && readFileSync(file, "utf8") === outputOf(name) ? [] : task;
+  });
 }

@@ -9,6 +9,7 @@ import type { Wallet } from "ethers";
 import { Machine } from "../../test/lib/simulation/machine.ts";
 import { report, useScratchFolder } from "../lib/isolated.ts";
 import { fundedAccount, stakedOperator } from "./accounts.ts";
+import { billOf } from "./bill.ts";
 import { ChainLog } from "./chain-log.ts";
 import { mapWaitingTasks } from "./command.ts";
 import { openBenchNetwork } from "./network.ts";
@@ -74,13 +75,15 @@ for (let dead = 0; seconds === undefined; await sleep(1_000)) {
 const rpcBytesPerWorkerSecond = traffic.rpcBytes / scenario.workers / ((Date.now() - began) / 1000);
 trace.summary(traffic);
 await chain.update();
-report(await figures(seconds));
+const result = await figures(seconds);
+report(scenario.isBilled === true ? { ...result, bill: await billOf(chain, reader, threadSeconds) } : result);
 
 async function startWorker(operator: Wallet, index: number) {
   const machine = new Machine(index < slow ? SLOWNESS : 1);
   const worker = await createWorker(
     {
-      ...{ operator, rpc: forWorkers(rpc), deployment, log: trace.log },
+      ...{ operator, deployment, log: trace.log },
+      rpc: scenario.sharesReads === true ? await network.connect() : forWorkers(rpc),
       ...{ dataDir: join(folder, `worker-${index}`), lockDir: join(folder, "locks") },
       config: { work: { cores: scenario.threads } },
     },

@@ -16,12 +16,25 @@ export interface Scenario {
   readonly killed?: number;
   /** Tasks of another requester's job, which starts 30 seconds later. The run then measures that job. */
   readonly smallJob?: number;
+  /** Whether the run goes on until every batch is paid, so that it has a {@link Measured.bill}. */
+  readonly isBilled?: boolean;
+  /** Whether the workers share the chain's answers. That saves CPU time, but their traffic is then not a real worker's. */
+  readonly sharesReads?: boolean;
   /** Whether time passes as it does for everybody; otherwise it stands still during computing and I/O. */
   readonly wallClock?: boolean;
   /** A running private network, and a key with CON there. Without it, a development chain stands in. */
   readonly validator?: { readonly url: string; readonly key: string };
   /** Whether progress, the commands' output and the workers' warnings go to standard error. */
   readonly trace?: boolean;
+}
+
+/** What the requester has paid, with audits, bought checks and fees. */
+export interface Bill {
+  readonly con: number;
+  /** The same for one result of each task. */
+  readonly uncheckedCon: number;
+  readonly auditedBatches: number;
+  readonly boughtTasks: number;
 }
 
 export interface Measured {
@@ -40,6 +53,7 @@ export interface Measured {
   /** CON that is bonded for one batch, and the tasks of a batch. */
   readonly bond: number;
   readonly batchSize: number;
+  readonly bill?: Bill;
 }
 
 export const measure = (scenario: Scenario, context: BenchContext): Promise<Measured> =>

@@ -10,6 +10,7 @@ import {
 } from "../../sdk/src/requester/request/rules.ts";
 import type { ValueType } from "../../sdk/src/requester/request/values.ts";
 import { CONFIDENCE_RANGE } from "../../sdk/src/requester/verify/confidence.ts";
+import { VERSION_HISTORY } from "../../sdk/src/scripts/files.ts";
 import { heading, type Page, table } from "./page.ts";
 
 const FEATURES: Record<Feature, string> = {
@@ -132,5 +133,6 @@ MIN_CONFIDENCE = ${CONFIDENCE_RANGE.min}
 MAX_CONFIDENCE = ${CONFIDENCE_RANGE.max}
 NEED_POOL = ${needing("pool")}
 NEED_NATIVE = ${needing("native", "container")}  # noqa: E501  # fmt: skip
+VERSION_HISTORY = r"${VERSION_HISTORY}"
 `,
 };

@@ -36,7 +36,12 @@ const SPEEDUPS = {
 };
 
 const AT_SCALE = {
+  large_speedup_share: "32 workers of eight threads, 10,000 tasks: speed-up",
+  large_cost_over_unchecked: "The same: cost, compared with computing each task once",
+  large_hour_con: "The same: price of the tasks' time",
   ...SPEEDUPS,
+  small_cost_over_unchecked: "32 workers, 128 tasks: cost, compared with computing each task once",
+  small_hour_con: "The same: price of the tasks' time",
   duplicate_share: "32 workers: computing beyond the tasks and their audits",
   small_job_s: "8 tasks, while a large job keeps all 16 workers busy",
   final_over_task: "Challenge window",
@@ -57,9 +62,9 @@ export const JOBS: Benchmarks = {
   scale: {
     title: "Speed-up on many workers",
     about:
-      "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run; a random audit of one of the last tasks adds up to 20 s, which moves a speed-up by a few points. The small job takes about 60 s without such an audit, and up to 97 s with one. With real validators, everything shares two cores, and runs on different machines gave 15 to 23.5.",
+      "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run. A cost is what the market has charged when all batches are paid, with audits, bought checks and fees, but without the requester's gas.\n\nRows that are marked `without the default confidence` are older: their jobs had 3 % of audits. With the default, audits repeat most of their tasks, so expect about half of those speed-ups.",
     labels: AT_SCALE,
-    defaults: Object.keys(AT_SCALE).filter((name) => !name.startsWith("dask")),
+    defaults: Object.keys(AT_SCALE).filter((name) => /^(large_|small_(cost|hour)|speedup_32$)/.test(name)),
   },
   plan: {
     title: "Jobs with default options",
@@ -95,7 +100,7 @@ export const JOBS: Benchmarks = {
   guarantees: {
     title: "Jobs with failing workers",
     about:
-      "For the container row, chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.\n\nThe long tasks are posted with `--budget` and `--no-wait`, and left to the relay. Workers, contracts and storage are real; segments wait on a virtual clock instead of computing, and their checkpoints have 80 bytes. To save CPU time, blocks are three seconds apart instead of one. The ten workers are idle home PCs of eight threads. One flips a bit in every output, and one forges like `conun dev --forgers`; both ignore challenges, but stay away once the run excludes them. A third is stopped after every tenth segment that it claims, for five minutes. The time runs until the last confirmation. Cost, without gas, and fines are counted when all results are settled, or 16 hours later: results that are still disputed then are left out. Each figure is one run.\n\nThe rows about `--confidence` run only the requester's samplers, on 50,000 jobs of 12 batches each. A worker that is caught has all its results corrected. Audits are left out.",
+      "For the container row, chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.\n\nThe long tasks are posted with `--budget` and `--no-wait`, and left to the relay. Workers, contracts and storage are real; segments wait on a virtual clock instead of computing, and their checkpoints have 80 bytes. To save CPU time, blocks are three seconds apart instead of one. The ten workers are idle home PCs of eight threads. One flips a bit in every output, and one forges like `conun dev --forgers`; both ignore challenges, but stay away once the run excludes them. A third is stopped after every tenth segment that it claims, for five minutes. The time runs until the last confirmation. Cost, without gas, and fines are counted when all results are settled, or 16 hours later: results that are still disputed then are left out. Each figure is one run.\n\nThe last three rows have 40 or 1,000 tasks, of 0.05 s or 20 s, beside an owner that forges every tenth result (`scattered`), every tenth batch (`batches`) or its last results (`last`). Two rows run only the product's planner and sampler, and give the worst of these twelve cases, with a standard error of up to 0.06 points. They assume that an honest owner answers every audit, and that one detected forgery corrects all. The third runs the command, three workers of eight threads and the contracts on the virtual clock, for 40 tasks of 20 s and for 1,000 of 0.05 s, and counts the jobs in which a forgery was revealed. So few jobs cannot prove 99 %. No row has owners that collude.",
     labels: {
       dead_container_delay_s: "Delay by a killed container worker, including the 10 s of lost work",
       long_right_share: "20 tasks of 50 segments, with three faulty workers among ten: right results",
@@ -105,13 +110,9 @@ export const JOBS: Benchmarks = {
       long_forgeries_paid: "The same: forged segments that are paid while the requester is away",
       honest_fined: "The same: fines of the seven honest workers that stay online",
       deep_right_share: "One task of 720 segments of 5 s, with a forger among three workers: right results",
-      confident_right_share:
-        "1,000 tasks with `--confidence 0.99`, where one of three workers is wrong in a tenth of its results: entirely right jobs",
-      confident_checked_share: "The same: recomputed tasks",
-      confident_waiting_right_share:
-        "The same for a reader that takes no result back, such as Python: entirely right jobs",
-      confident_waiting_checked_share: "The same: recomputed tasks for that reader",
-      default_right_share: "The same job without `--confidence`: entirely right jobs",
+      default_right_share: "One of three owners forges a tenth of its results: entirely right jobs",
+      away_right_share: "The same with `--no-wait`, fetched after the results are final",
+      away_real_right_share: "The same with real workers",
     },
     defaults: [
       "dead_container_delay_s",
@@ -121,6 +122,9 @@ export const JOBS: Benchmarks = {
       "long_work_over_single",
       "long_forgeries_paid",
       "honest_fined",
+      "default_right_share",
+      "away_right_share",
+      "away_real_right_share",
     ],
   },
   lab: {
@@ -235,18 +239,5 @@ export const JOBS: Benchmarks = {
       lost_gas_4: "Wasted gas, 4 workers",
       lost_gas_16: "Wasted gas, 16 workers",
     },
-  },
-  checks: {
-    title: "Spot checks",
-    about:
-      "A simulation of how many wrong results the requester's spot checks leave on average, when one of three workers is dishonest.",
-    labels: Object.fromEntries(
-      [40, 1000, 10_000].flatMap((tasks) =>
-        [1, 10, 100].map((rate) => [
-          `left_of_${tasks}_one_in_${rate}`,
-          `${tasks.toLocaleString("en-US")} tasks; ${rate === 1 ? "each" : `1 in ${rate}`} of that worker's results is wrong`,
-        ]),
-      ),
-    ),
   },
 };
