@@ -7,6 +7,7 @@ import { GATEWAY_PORT } from "../cli/src/commands/pay/defaults.ts";
 import { at } from "../scripts/lib/workspace.ts";
 import { createProgram as createWorkerProgram } from "../worker-node/src/commands/program.ts";
 import { linesOf, matchOutput } from "./guides/lib/transcript.ts";
+import { TEST_DEV } from "./lib/dev-network.ts";
 import { blocksOf, type CommandLine, commandLinesOf, DOCUMENTS } from "./lib/documents.ts";
 import { type Program, start } from "./lib/process.ts";
 
@@ -30,7 +31,7 @@ describe("code in the documents", function () {
   before(async () => {
     home = mkdtempSync(join(tmpdir(), "conun-docs-"));
     mkdirSync(SCRATCH, { recursive: true });
-    const args = ["dev", "--port", "0", "--storage-port", "0", "--workers", "2", "--output", "json"];
+    const args = [...TEST_DEV, "--workers", "2", "--output", "json"];
     network = start("cli/src/main.ts", args, { name: "dev", folder: home });
     ({ gateway } = JSON.parse(await network.line()));
   });

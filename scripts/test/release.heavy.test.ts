@@ -7,6 +7,7 @@ import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { anvilProgram } from "../../cli/src/installed.ts";
+import { TEST_DEV } from "../../test/lib/dev-network.ts";
 import { at } from "../lib/workspace.ts";
 import { prepareApp } from "../prepare.ts";
 import { bundle } from "../release/bundle.ts";
@@ -71,7 +72,7 @@ describe("the single executable", function () {
     const owner = await json("conun", "wallet", "new", ...password);
     const { operator } = await json("conun-worker", "init", ...password);
     const funds = [owner.address, operator].flatMap((address) => ["--fund", String(address)]);
-    await start("conun", "dev", "--workers", "0", "--port", "0", "--storage-port", "0", ...funds);
+    await start("conun", ...TEST_DEV, "--workers", "0", ...funds);
     await json("conun-worker", "stake", "setup", "1000", "--yes", ...password, "--wallet-password-file", "password");
     await start("conun-worker", "start", ...password);
     writeFileSync(path("lines"), "10\n1000000\n");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { mustRun } from "../../scripts/lib/run.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { TEST_DEV } from "./dev-network.ts";
 import { type Program, startCommand } from "./process.ts";
 import { userPath } from "./user-path.ts";
 
@@ -18,7 +19,7 @@ export function useGitInstall() {
 
   async function startNetwork(bin: string): Promise<void> {
     expect(await command(join(bin, "conun-worker"), "--help")).to.include("Usage: conun-worker");
-    const args = ["dev", "--port", "0", "--storage-port", "0", "--workers", "1", "--output", "json"];
+    const args = [...TEST_DEV, "--workers", "1", "--output", "json"];
     const options = { name: "conun", folder: home, cwd: path(), env: { ...process.env, ...env() } };
     network = startCommand(join(bin, "conun"), args, options);
     await network.line();

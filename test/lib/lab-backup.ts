@@ -1,6 +1,7 @@
 // The manual's steps for a lab's backup and restore.
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { expect } from "chai";
 import type { Computer, Lab } from "./lab.ts";
 import { stepOf } from "./shown.ts";
 
@@ -19,7 +20,8 @@ export async function restoreOnEmptyDisk(lab: Lab): Promise<{ server: Computer; 
   await lab.validator.end();
   rmSync(lab.server.folder, { recursive: true });
   const server = lab.computer("new-server");
-  await server.run(commandOf("restore"));
-  await server.start(commandOf("start").replace("--service", "--no-index")).line(300);
+  expect((await server.run(commandOf("restore"))).out).to.contain(" network start lab\n");
+  const started = server.start(commandOf("start").replace("--service", "--no-index"));
+  expect(await started.line(300)).to.match(/^network +lab, closed;/);
   return { server, admit: commandOf("admit") };
 }

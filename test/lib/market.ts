@@ -257,9 +257,10 @@ export class Market {
   }
 }
 
-/** Options of jobs of {@link mixer}: enough money, prices one can read, judged by votes. */
+/** Options of jobs of {@link mixer}: enough money, prices one can read, and one trusted worker. */
 export const MIXER_JOB = {
   resolver: "votes",
+  replicas: 1,
   budget: con("100"),
   price: { taskFee: con("0.1"), stepPrice: con("0.1") },
   limits: { steps: 20_000_000_000n, memoryBytes: 2 ** 17, outputBytes: 64 },

@@ -88,7 +88,7 @@ export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => v
       own.lied = /0x[0-9a-f]{64}/.exec(posted)?.[0] ?? "";
       await type(`conun job get ${own.lied} --revealed --out early`);
       expect(readFileSync(join(own.folder, "early", "0.out"), "utf8")).not.to.equal("168\n");
-      await type("conun-worker stake setup 1000 --wallet-password-file password --yes");
+      await type("conun-worker stake setup 1000 --stays-on --wallet-password-file password --yes");
       start("conun-worker start");
       await type(`conun audit-job ${own.lied} --challenge --yes`);
       await type(`conun job get ${own.lied} --revealed --out right`);

@@ -29,6 +29,8 @@ const faultsOf = (recovery: AbortSignal) =>
     forges: forging(() => true),
     /** The same for every third task, which a spot check can miss. */
     "forges-some": forging(({ index }) => index % 3n === 1n),
+    /** The same for every tenth task. */
+    "forges-a-tenth": forging(({ index }) => index % 10n === 9n),
     /** Its tasks hold their threads until they are aborted, or until SIGUSR2. The sample that precedes a claim ends. */
     stalls: {
       execute: (honest) => async (task, signal) => {

@@ -15,8 +15,16 @@ const WORDS =
 /** The only things that today's product does not keep. Each is needed, or the tests say so. */
 export const EXCEPTIONS: readonly Exception[] = [
   {
+    what: /^@conun\/sdk: (Estimate|PreparedJob) \(given\): .*'"challenge"' is not assignable to type '"budget"'/s,
+    reason: "A plan has one more kind of notice. Like the others, it has a message.",
+  },
+  {
     what: /^@conun\/vm\/pack: engineWarnings /,
     reason: "Engines write no warnings any more: a task whose result would differ fails, and its `reason` says why.",
+  },
+  {
+    what: /^@conun\/sdk\/(node|scripts): (secretsWarning |SecretScan .*'warning')/s,
+    reason: "A likely secret now stops the upload with `SECRET_FOUND`, so nothing warns of one. `found` lists them.",
   },
   {
     what: /^@conun\/network-node: ENGINES \(value\): .*"0\.38\.0"/s,

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../lib/command.ts";
+import { TEST_DEV } from "../lib/dev-network.ts";
 import { preloads } from "../lib/preloads.ts";
 import { type Program, start } from "../lib/process.ts";
 
@@ -45,7 +46,7 @@ for (const commit of ["25cce15"]) {
 
     before(async () => {
       home = mkdtempSync(join(tmpdir(), "conun-programs-"));
-      const args = ["dev", "--port", "0", "--storage-port", "0", "--output", "json"];
+      const args = [...TEST_DEV, "--output", "json"];
       network = start("cli/src/main.ts", args, { name: "dev", folder: home, env: preloads() });
       ({ rpc } = JSON.parse(await network.line()) as { rpc: string });
     });

@@ -272,6 +272,11 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await page.goto(ownerUrl);
     await page.getByText("This machine has joined the lab at").waitFor();
     expect(await page.locator("main").textContent()).not.to.match(/wallet|stake|price|earn|CON\b/i);
+    await page.getByText("Tasks finished today").waitFor();
+    await page.getByLabel("Hours").fill("22:00-07:00");
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.getByText("The settings are saved.", { exact: true }).waitFor();
+    expect(readFileSync(config, "utf8")).to.equal(settings.replace("[run]\n", '[run]\nhours = [ "22:00-07:00" ]\n'));
     await page.getByRole("button", { name: "Pause" }).click();
     await page.getByText("The worker is paused").waitFor();
     await page.getByRole("button", { name: "Turn off" }).click();

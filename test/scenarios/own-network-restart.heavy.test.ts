@@ -18,7 +18,7 @@ describeOwnNetwork("a network of one's own that is killed", (own) => {
     };
     // The forger has its stake from the first start.
     expect(await restart("SIGINT")).to.equal("2020");
-    const posted = await type(`conun job map ${PRIMES} --lines - --votes --no-wait --yes`, "1000\n2000\n");
+    const posted = await type(`conun job map ${PRIMES} --lines - --votes --replicas 1 --no-wait --yes`, "1000\n2000\n");
     expect(await restart("SIGKILL")).to.equal(undefined);
     await type(`conun job get ${/0x[0-9a-f]{64}/.exec(posted)?.[0]} --out resumed`);
     expect(readFileSync(join(own.folder, "resumed", "1.out"), "utf8")).to.equal("303\n");

@@ -3,6 +3,7 @@ import { delimiter } from "node:path";
 import { expect } from "chai";
 import { demoProblems } from "../../scripts/check-demo.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { TEST_DEV } from "../lib/dev-network.ts";
 import { installedPackages } from "../lib/installed-packages.ts";
 
 /** Runs a storage service by the name that releases had for it, or says why not. */
@@ -39,7 +40,7 @@ describe("the demo, the wheel and the storage service of installed packages", fu
     await command("venv/bin/pip wheel --no-deps ../python");
     await command(`venv/bin/pip install conun-${version}-py3-none-any.whl`);
 
-    const network = start("conun", "dev", "--port", "0", "--storage-port", "0", "--workers", "1", "--output", "json");
+    const network = start("conun", ...TEST_DEV, "--workers", "1", "--output", "json");
     await network.line();
     write("squares.py", "import conun\nprint(list(conun.map(lambda n: n * n, [3, 4])))\n");
     const env = onOurNode();

@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { writeEntryPoints } from "../../scripts/bundle/installation.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { linesOf, matchOutput, type Step, stepsOf } from "../guides/lib/transcript.ts";
+import { TEST_DEV } from "../lib/dev-network.ts";
 import { blocksOf } from "../lib/documents.ts";
 import { EVERY_ENTRY, installedPackages } from "../lib/installed-packages.ts";
 
@@ -50,7 +51,7 @@ describe("packages, installed by npm outside of the checkout", function () {
     const wallet = JSON.parse(await command(`npx conun wallet new ${secret.join(" ")}`)) as { address: string };
     const worker = JSON.parse(await command(`npx conun-worker init ${secret.join(" ")}`)) as { operator: string };
     const funds = ["--fund", wallet.address, "--fund", worker.operator];
-    await start("conun", "dev", "--port", "0", "--storage-port", "0", "--workers", "0", ...funds, ...secret).line();
+    await start("conun", ...TEST_DEV, "--workers", "0", ...funds, ...secret).line();
     await command(`npx conun-worker stake setup 1000 --wallet-password-file password --yes ${secret.join(" ")}`);
     expect(JSON.parse(await command(`npx conun-worker doctor ${secret.join(" ")}`))).to.have.property("checks");
     await start("conun-worker", "start", ...secret).line();

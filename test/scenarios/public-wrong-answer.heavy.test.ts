@@ -57,7 +57,7 @@ class Fleet {
     await establish(server, [...honestKeys, this.cheatKey]);
     await network.line(300);
     await this.run("conun wallet fund --amount 20000");
-    await this.run(`conun-worker stake setup ${STAKE} --votes 500 --wallet-password-file password --yes`);
+    await this.run(`conun-worker stake setup ${STAKE} --votes 500 --stays-on --wallet-password-file password --yes`);
     await this.run("conun-worker stake payouts 10000 --wallet-password-file password --yes");
     const env = { ...this.#env, CONUN_PUBLIC_PORT: `${port}` };
     this.#coordinator = server.start(`conun-worker start --public ${url}`, { env });
@@ -90,7 +90,7 @@ class Fleet {
     await createKeys(other);
     const { address } = JSON.parse(readFileSync(join(other.env.CONUN_CONFIG_DIR, "wallet.json"), "utf8"));
     await this.run(`conun wallet fund 0x${address} --amount 5000`);
-    await other.run(`conun-worker stake setup ${STAKE} --wallet-password-file password --yes`, { env });
+    await other.run(`conun-worker stake setup ${STAKE} --stays-on --wallet-password-file password --yes`, { env });
     const worker = other.start("conun-worker start", { env: { ...env, CONUN_RUN_MODE: "always" } });
     await worker.line();
     return worker;
@@ -133,12 +133,12 @@ class Fleet {
 
   async expectRightResults({ jobId, first, tasks }, options = "") {
     const folder = join(this.#server.folder, `results-${first}`);
-    const { out, log } = await this.run(`conun job get ${jobId} --out ${folder} --early --output json ${options}`);
+    const { out } = await this.run(`conun job get ${jobId} --out ${folder} --early --output json ${options}`);
     const indexes = Array.from({ length: tasks }, (_, task) => task);
     const fileOf = (task: number) => join(folder, `${`${task}`.padStart(`${tasks - 1}`.length, "0")}.out`);
     const positions = indexes.map((task) => positionOf({ output: readFileSync(fileOf(task)) }));
     expect(positions).to.deep.equal(indexes.map((task) => first + task));
-    return { exclusions: JSON.parse(out).exclusions, log };
+    return JSON.parse(out).checked;
   }
 }
 
@@ -179,10 +179,7 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
       return positionOf(right) === forged() ? spoiled(right) : right;
     });
     earlier = await fleet.post(EARLIER);
-    expect((await fleet.expectRightResults(earlier, "--check 0")).exclusions).to.deep.equal({
-      nodes: [],
-      unlisted: [],
-    });
+    expect(await fleet.expectRightResults(earlier, "--check 0")).to.include({ recomputed: 0 });
     large = await fleet.post(LARGE);
     await fleet.waitFor("the first batches are revealed", async () => {
       const attempts = await fleet.firstAttempts(large);
@@ -218,12 +215,9 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
     await other.end();
   });
 
-  it("has `job get` name the node's results in an earlier job, until they are recomputed", async () => {
-    const { exclusions, log } = await fleet.expectRightResults(earlier, "--check 0");
-    const tasks = answered.filter((position) => position < EARLIER.tasks).sort((a, b) => a - b);
-    expect(exclusions.nodes.map((node) => node.tasks)).to.deep.equal([tasks]);
-    expect(log).to.contain(`node ${exclusions.nodes[0].node} computed`).and.contain("--check 1");
-    expect((await fleet.expectRightResults(earlier, "--check 1")).log).not.to.contain("excluded");
+  it("has `job get` compute the node's results in an earlier job again", async () => {
+    const { recomputed } = await fleet.expectRightResults(earlier, "--check 0");
+    expect(recomputed).to.equal(answered.filter((position) => position < EARLIER.tasks).length);
   });
 
   it("gives work and pay to a node of 3ef99048", async () => {

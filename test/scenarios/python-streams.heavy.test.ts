@@ -29,7 +29,7 @@ describeWithEngines("Python's task streams in a trusted lab", function () {
 
   it("bring back the files that functions write", async () => {
     const { log } = await python("-m", "unittest", "discover", at("python/tests"), "network_written_files.py");
-    expect(log).to.contain("Ran 3 tests");
+    expect(log).to.contain("Ran 4 tests");
   });
 
   it("run the Optuna example", async () => {

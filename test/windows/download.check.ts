@@ -109,7 +109,7 @@ describe("the download for Windows", function () {
 
   it("opens the page at a double click, where a pasted URL joins and installs it", async () => {
     await using page = await openPage(wine, `"${WORKER}"`);
-    await page.act({ act: "join", line: url, withMachine: true });
+    await page.act({ act: "join", line: url, withMachine: true, acceptsTerms: true });
     expect((await page.view()).step).to.include({ running: true, withMachine: true });
     expect(await wine.probe("registryText", `${KEY}\\Run`, "conun-worker")).to.equal(`"${INSTALLED}" service run`);
     expect(readFileSync(wine.path(SHORTCUT)).includes(Buffer.from("conun-worker.exe"))).to.equal(true);

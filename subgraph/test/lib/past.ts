@@ -86,7 +86,9 @@ export async function live(market: Market): Promise<Past> {
   await disagree(split, ann, liar);
   await shareOut(shared, requester, sponsor);
   const late = await vote(voted, ann, liar, leaving);
-  await judged;
+  // A reveal needs a block after its commitment, and the votes make no more blocks.
+  const mining = setInterval(() => market.request("evm_mine").catch(() => undefined), 2_000);
+  await judged.finally(() => clearInterval(mining));
   await trouble(market, voted.spec);
   await travel(market, EXECUTE + 1);
   await settle(ann.client, { spec: split.spec, batches: [0n] });

@@ -52,7 +52,7 @@ async function confirm(page: Page): Promise<void> {
   await page.locator("dialog .actions .button").first().click();
 }
 
-/** The page asks before it spends anything on a challenge. This user always agrees. */
+/** The page cannot sign with a browser's wallet, so it asks before a challenge. This user always agrees. */
 async function challengeUntilPaid(page: Page, books: Books): Promise<void> {
   const offer = page.getByRole("button", { name: /^Challenge (all|the wrong)/ });
   while ((await books.paidTasks()) < LIMITS.length) {

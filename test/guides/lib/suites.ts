@@ -1,7 +1,9 @@
 // The two networks on which the manual's examples run.
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { TEST_DEV } from "../../lib/dev-network.ts";
 import { Computer, startLab } from "../../lib/lab.ts";
 import { startDesktop } from "../../lib/snakemake.ts";
 import { type Network, type Reader, runExample } from "./example.ts";
@@ -11,7 +13,7 @@ const START: Readonly<Record<Network, (opened: AsyncDisposableStack) => Promise<
     const folder = mkdtempSync(join(tmpdir(), "conun-guides-"));
     opened.defer(() => rmSync(folder, { recursive: true, force: true }));
     const computer = new Computer(folder, opened);
-    await computer.start("conun dev --port 0 --storage-port 0 --output json").line();
+    await computer.start(`conun ${TEST_DEV.join(" ")} --output json`).line();
     return computer;
   },
   async lab(opened) {
