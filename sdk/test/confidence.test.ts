@@ -225,11 +225,15 @@ describe("spot checks beside audits", () => {
   const recomputed = () => new Set(job.runs.filter(({ to }) => to !== undefined).map(({ task }) => task));
 
   /** Workers take the batches in turn, 30 at a time. `reveals` orders the reveals of a drawn batch; without any, its audit lapses. */
-  async function play({ forge = (result, _task) => result, reveals = (both, _batch) => both } = {}) {
+  async function play({
+    forge = (result, _task) => result,
+    reveals = (both, _batch) => both,
+    auditorOf = (batch) => (batch + 1) % WORKERS,
+  } = {}) {
     for (const batch of range(Number(job.spec.taskCount) / job.spec.batchSize)) {
       job.claim(batch, batch % WORKERS);
       const order = job.isDrawn(batch) ? reveals([0, 1], batch) : [];
-      const both = order.length > 0 && job.audit(batch, (batch + 1) % WORKERS, forge);
+      const both = order.length > 0 && job.audit(batch, auditorOf(batch), forge);
       if (!both) job.reveal(batch, forge);
       for (const slot of order) both[slot]();
       if (batch % 30 === 29) await pass(20);
@@ -253,6 +257,17 @@ describe("spot checks beside audits", () => {
     expect(recomputed().size).to.be.at.most(WORKERS);
     expect(job.results[0].at).to.be.below(25);
     expect(assuranceOf(job.progress.depth).message).to.equal("Every result was checked.");
+  });
+
+  it("count no more than its share of one auditor's work, where no lottery draws it", async () => {
+    await start({ tasks: 450, auditShare: 1 }, { lacksLottery: true });
+    // Worker 0 is audited by the same address each time, and the others by both in turn.
+    const auditorOf = (batch) => (batch + 1 + (batch % WORKERS === 0 ? 0 : batch % 2)) % WORKERS;
+    await play({ auditorOf });
+    const [own, others] = [true, false].map((is) => [...recomputed()].filter((task) => (task % WORKERS === 0) === is));
+    expect(own.length).to.be.at.least(10);
+    expect(others.length).to.be.below(own.length);
+    expect(assuranceOf(job.progress.depth)).to.include({ confidence: 0.99, isTargeted: true });
   });
 
   it("count no audit if all checks are to be local", async () => {

@@ -8,7 +8,7 @@ import { speedOfPrice } from "../../protocol/speeds.ts";
 import type { Guarantee } from "../../runtimes/guarantee.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
-import { checksFor, DEFAULT_CONFIDENCE, isQuickSample, type SampledJob } from "../verify/confidence.ts";
+import { checksFor, DEFAULT_CONFIDENCE, isQuickSample, type SampledJob, withDeviation } from "../verify/confidence.ts";
 
 /** Audits are used up to this share of the batches, or if they repeat at most so many times the tasks that a sample would. */
 const AFFORDABLE = { rate: 0.25, timesSample: 2 } as const;
@@ -49,11 +49,8 @@ export function auditedJob(
   return { confidence, owners, tasks: taskCount, taskSeconds, isUnattended };
 }
 
-/** An owner's audits are drawn at random, so the plan adds one standard deviation. */
-function auditsFor({ confidence, owners }: AuditedJob): number {
-  const checks = checksFor(confidence);
-  return owners * (checks + Math.sqrt(checks));
-}
+/** An owner's audits are drawn at random, so the plan adds a margin. */
+const auditsFor = ({ confidence, owners }: AuditedJob): number => owners * withDeviation(checksFor(confidence));
 
 /** An audit needs a second owner. */
 export const wantsAudits = (job: AuditedJob): boolean => job.owners > 1 && (job.isUnattended || !isQuickSample(job));

@@ -1,6 +1,8 @@
 import { isSuspended } from "@conun/vm";
+import { getChainParameters } from "../../client/actions/market/rules.ts";
 import { lab } from "../../extensions/requester.ts";
 import { isPrivate } from "../../private/spec.ts";
+import { lotteryBlocksOf } from "../../protocol/lottery.ts";
 import { runtimeOf } from "../local/runtime.ts";
 import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
 import { fetchResults } from "../track/fetch-results.ts";
@@ -49,9 +51,12 @@ export class ResultReader {
     const trusted = await lab.trustFor(job, { ...options, check: check && { ...check, confidence: named } });
     const isLong = usesPosted && mayHaveSegments(job.spec) && (await job.longRun({ signal })) !== undefined;
     const hasDefault = usesPosted && trusted === undefined && !isLong;
+    const confidence = named ?? (hasDefault ? DEFAULT_CONFIDENCE : undefined);
+    const chain = confidence === undefined ? undefined : await getChainParameters(job.client, { signal });
     const checking = check && {
       ...check,
-      confidence: named ?? (hasDefault ? DEFAULT_CONFIDENCE : undefined),
+      confidence,
+      lacksLottery: chain && lotteryBlocksOf(job.spec, chain) === 0,
       // A confidence that was asked for holds for a worker as a whole, so its pseudonyms must not spare it any check.
       redoesWorkers: check.redoesWorkers === true || named !== undefined,
       isLocal: isLocalConfidence(named),

@@ -6,7 +6,7 @@ import { speedOfPrice } from "../../protocol/speeds.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Arrival, Drawn } from "./arrival.ts";
-import { checksFor, isQuickSample } from "./confidence.ts";
+import { checksFor, isQuickSample, withDeviation } from "./confidence.ts";
 import { secret } from "./secret.ts";
 import { WorkerSamples } from "./worker-samples.ts";
 
@@ -18,6 +18,8 @@ interface Parts {
   readonly spec: JobSpec;
   readonly confidence: number;
   readonly countsAudits: boolean;
+  /** Whether an audit goes to whoever claims it first, so that a worker's second address could take all of them. */
+  readonly lacksLottery?: boolean | undefined;
   readonly signal: AbortSignal;
   readonly check: (drawn: Drawn) => void;
   readonly checkAt: (arrival: Arrival, position: number) => void;
@@ -45,6 +47,8 @@ export class ConfidenceChecks {
   readonly #entries = new Map<Arrival, Entry>();
   /** By owner: its batches on which a second owner agrees, or is expected to. */
   readonly #credits = new Map<string, number>();
+  /** By owner and auditor: the number of audits. Its keys include the owners that only audit. */
+  readonly #audits = new Map<string, Map<string, number>>();
   /** Owners that have withheld a committed result, as a forger does that is drawn for an audit. They get no credit. */
   readonly #withholders = new Set<string>();
   readonly #seen = { tasks: 0, steps: 0 };
@@ -66,11 +70,13 @@ export class ConfidenceChecks {
   add(arrival: Arrival, batch: BatchState, results: readonly TaskResult[], candidates: readonly (() => Drawn)[]): void {
     const owner = computingOwner(batch, arrival);
     this.#credits.set(owner, this.#credits.get(owner) ?? 0);
+    this.#auditsOf(owner);
     if (this.#parts.countsAudits) this.#measure(results);
     for (const describe of candidates) this.#samples.add(owner, describe);
     const entry: Entry = { owner, tasks: batch.count, agreement: "none", relying: [] };
     this.#entries.set(arrival, entry);
     if (!this.#isSlow || (arrival.owners.size < 2 && !awaitsReveal(batch))) return;
+    if (this.#parts.lacksLottery && !this.#admitAudit(owner, batch)) return;
     this.#parts.awaitAgreement(arrival, this.#expectAgreement(arrival, entry));
     this.see(batch, arrival);
   }
@@ -111,6 +117,25 @@ export class ConfidenceChecks {
       if (lapsed.has(arrival.batch) && this.#creditOf(owner) > 0) samples.add(owner, () => arrival);
     }
     for (const arrival of samples.draw(1)) this.#checkOne(arrival);
+  }
+
+  /** Counts an audit, unless its auditor has had the share of the owner's checks that a lottery might have given it. */
+  #admitAudit(owner: string, batch: BatchState): boolean {
+    const auditor =
+      current(batch)
+        .find((one) => one.owner.toLowerCase() !== owner)
+        ?.owner.toLowerCase() ?? owner;
+    this.#auditsOf(auditor);
+    const audits = this.#auditsOf(owner);
+    const count = audits.get(auditor) ?? 0;
+    audits.set(auditor, count + 1);
+    return count < withDeviation(this.#size / (this.#audits.size - 1));
+  }
+
+  #auditsOf(owner: string): Map<string, number> {
+    const audits = this.#audits.get(owner) ?? new Map<string, number>();
+    this.#audits.set(owner, audits);
+    return audits;
   }
 
   async #expectAgreement(arrival: Arrival, entry: Entry): Promise<boolean> {

@@ -21,6 +21,9 @@ const RECORDED = /(?:^|\n)Spot checks: confidence (0\.\d+)$/;
 /** How many checks a worker must pass for a confidence. A worker with fewer results has all of them checked. */
 export const checksFor = (confidence: number): number => Math.ceil(Math.log(1 - confidence) / Math.log(1 - ERROR_RATE));
 
+/** An expected count of random draws, plus one standard deviation. */
+export const withDeviation = (count: number): number => count + Math.sqrt(count);
+
 /** Whoever asks for the default or more gets checks that rely on no worker, and so also hold against owners that collude. */
 export const isLocalConfidence = (given: number | undefined): boolean => (given ?? 0) >= DEFAULT_CONFIDENCE;
 

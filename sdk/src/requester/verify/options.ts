@@ -68,6 +68,8 @@ export interface CheckOptions {
   readonly redoesWorkers?: boolean | undefined;
   /** @internal Whether this machine computes all checks, so that neither audits nor bought checks count. */
   readonly isLocal?: boolean | undefined;
+  /** @internal Whether the job's auditors are not drawn by lot. */
+  readonly lacksLottery?: boolean | undefined;
   /** @internal Whether the reader closes the job once it has all results. */
   readonly closesJob?: boolean | undefined;
   /** Called with a batch that is handed out from a backup. */

@@ -172,6 +172,7 @@ export class SpotChecker {
       spec: this.#job.spec,
       confidence,
       countsAudits: this.#options.isLocal !== true,
+      lacksLottery: this.#options.lacksLottery,
       signal: this.#job.signal,
       check: (drawn) => this.#checkSampled(drawn),
       checkAt: (arrival, chosen) => {
