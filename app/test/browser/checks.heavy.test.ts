@@ -122,20 +122,26 @@ describe("a job that a liar works on, in a real browser", function () {
     for (const row of rowsOf(marked)) expect(row).to.match(/,(unchecked: the checks were not finished|no result)$/);
     await page.getByText("Workers have submitted 3 of 3 results. The checks are not finished.").waitFor();
     expect(await page.locator(".job-checks").textContent()).not.to.match(/recomputed [1-9]/);
-    const [, archive] = await download(page, "Download all files");
-    expect(Object.keys(unzipSync(archive))).to.deep.equal([0, 1, 2].map((task) => `${task}.txt.unchecked`));
     const { page: visitor } = await visit(page.url(), { language: "ko" });
+    const [, archive] = await download(visitor, "파일 모두 내려받기");
+    expect(Object.keys(unzipSync(archive))).to.deep.equal([0, 1, 2].map((task) => `${task}.txt.unchecked`));
     const [korean, theirs] = await download(visitor, "표 하나로 내려받기");
     expect(korean).to.match(/\.unchecked\.csv$/);
     expect(rowsOf(theirs).map((row) => row.includes("검사 전"))).to.deep.equal([true, true, true]);
     await visitor.context().close();
 
+    const letPack = await holdBack(page, /\/archive-[^/]+\.js/);
+    const packing = download(page, "Download all files");
+    await page.getByText("0 of 3 packed").waitFor();
     letCompute();
     await page.getByText("All 3 results are here. Wrong submissions: 3.").waitFor();
     await page.locator(".job-checks", { hasText: "Every result was checked." }).waitFor();
     await page.locator(".answers .line", { hasText: "430" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     expect(await page.evaluate(() => window.allClear)).to.equal(undefined);
+    letPack();
+    const packed = Object.values(unzipSync((await packing)[1])).map((bytes) => Number(Buffer.from(bytes)));
+    expect(packed, "a download that began before the checks").to.deep.equal([168, 303, 430]);
     const [name, table] = await download(page, "Download as one table");
     expect([/^conun-\w+\.csv$/.test(name), rowsOf(table)]).to.deep.equal([true, ROWS]);
 

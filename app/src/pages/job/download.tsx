@@ -1,12 +1,13 @@
 import type { JobView } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { type Caveat, caveatsOf, suffixOf } from "../../core/caveats.ts";
 import { type Findings, replacementsOf, uncorrectedOf } from "../../core/findings.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { tasksOf } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
+import type { Suspects } from "../../core/suspects.ts";
 import type { Download } from "../../features/download/walk.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";
@@ -34,7 +35,7 @@ interface DownloadsProps {
   readonly job: JobView;
   readonly ready: Ready;
   readonly findings: Findings;
-  readonly suspect: ReadonlySet<number>;
+  readonly suspects: Suspects;
   readonly canRecompute: boolean;
   /** Pieces side by side, where the results are one picture. */
   readonly columns: number | undefined;
@@ -43,13 +44,15 @@ interface DownloadsProps {
 
 /** All results that are there as one file, which is written while they come: a picture, a table, or an archive. */
 export function Downloads(props: DownloadsProps): JSX.Element {
-  const { job, ready, findings, suspect, canRecompute, columns, isText } = props;
+  const { job, ready, findings, suspects, canRecompute, columns, isText } = props;
   const step = useSignal<Step>({ name: "idle", missing: 0 });
   const running = useRef<AbortController | undefined>(undefined);
   useEffect(() => () => running.current?.abort(), []);
+  const uncorrected = uncorrectedOf(findings);
   const start = async (format: Format): Promise<void> => {
     const { batches, count: all } = ready;
     const over = new AbortController();
+    running.current?.abort();
     running.current = over;
     let [done, missing] = [0, 0];
     step.value = { name: "packing", format, done, all };
@@ -57,19 +60,20 @@ export function Downloads(props: DownloadsProps): JSX.Element {
     const download: Download = {
       ...{ job, batches, signal: over.signal },
       corrected: replacementsOf(findings),
-      uncorrected: uncorrectedOf(findings),
-      caveatOf: caveatsOf(findings, suspect, canRecompute),
+      uncorrected,
+      caveatOf: caveatsOf(findings, suspects.tasks, canRecompute),
       onCaveat: (caveat) => {
         if (worst !== "suspect") worst = caveat;
       },
       take: (parts, number) => {
+        over.signal.throwIfAborted();
         const name = `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}`;
         save(parts, `${name}${suffixOf(worst)}.${format}`);
       },
       onBatch: (batch, isHad) => {
         const [from, to] = tasksOf(job, batch);
         done += to - from;
-        if (!isHad) missing += to - from;
+        for (let task = from; task < to; task++) if (!isHad || uncorrected.has(task)) missing++;
         step.value = { name: "packing", format, done, all };
       },
     };
@@ -77,9 +81,14 @@ export function Downloads(props: DownloadsProps): JSX.Element {
       await (await WRITERS[format]()).write(download, columns ?? 1);
       step.value = { name: "idle", missing };
     } catch (error) {
+      if (running.current !== over) return;
       step.value = { name: "idle", missing: 0, error: over.signal.aborted ? undefined : error };
     }
   };
+  // A running download starts again when a forgery is found or corrected, because it may have packed that result.
+  useLayoutEffect(() => {
+    if (step.value.name === "packing") void start(step.value.format);
+  }, [findings.lies.length, suspects.owners.length, uncorrected.size === 0]);
   const now = step.value;
   if (now.name === "idle") {
     const formats: readonly Format[] = columns !== undefined ? ["png", "zip"] : isText ? ["csv", "zip"] : ["zip"];

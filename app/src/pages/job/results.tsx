@@ -70,7 +70,7 @@ export function Results(props: ResultsProps): JSX.Element | null {
             job={job}
             findings={findings}
             canRecompute={canRecompute}
-            suspect={suspects.tasks}
+            suspects={suspects}
             ready={ready}
             columns={columns}
             isText={isText}
