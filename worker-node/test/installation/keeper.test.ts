@@ -2,8 +2,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { keptAlone } from "../../src/installation/service/alone.ts";
 import { keepRunning } from "../../src/installation/service/keeper.ts";
 import { keeperFiles } from "../../src/installation/service/keeper-files.ts";
+import { untilItWorks } from "../../src/installation/service/proof.ts";
 import { until } from "../lib/wait.ts";
 
 describe("a worker that is kept running", () => {
@@ -16,6 +18,12 @@ describe("a worker that is kept running", () => {
     folder = mkdtempSync(join(tmpdir(), "conun-keeper-"));
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+  it("is not said to have ended while a busy PC still loads it", async () => {
+    const patience = { since: Date.now() - 40_000, seconds: 0, steadySeconds: 0 };
+    const error = await untilItWorks(keptAlone(folder), folder, patience).catch((cause) => cause);
+    expect(error.message).to.include("did not report ready");
+  });
 
   it("starts again when it fails, and ends with its standard input when somebody asks for it", async () => {
     const once = join(folder, "failed");

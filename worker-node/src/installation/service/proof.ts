@@ -6,8 +6,8 @@ import { readMembership } from "../../store/shared/membership.ts";
 import type { Kept } from "./service.ts";
 
 const LOOK_MS = 500;
-/** Not every manager has started a program when it says so. */
-const APPEARS_MS = 10_000;
+/** Not every manager has started a program when it says so, and a busy PC takes most of a minute to load one. */
+const APPEARS_MS = 60_000;
 
 export interface Patience {
   /** Unix milliseconds: what an earlier worker said does not count. */
