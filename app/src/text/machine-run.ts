@@ -45,7 +45,7 @@ export const runWords = texts({
     onUntilFinal: (con: string) =>
       `Keep this machine on until its results are final: ${con} of your stake depends on it.`,
     first: "You have earned your first CON.",
-    practiceLead: "This test network has no other work, so this page posts small practice jobs.",
+    practiceLead: "A test network has little work, so this page posts small practice jobs.",
     practise: "Post one more",
     practising: "Posting a practice job…",
     funds: "Your funds",

@@ -18,7 +18,8 @@ export const settingsWords = texts({
     "work.cores": "Threads",
     "work.cores note": "The number of tasks that run at a time.",
     "work.max_memory_mib": "Memory per task (MiB)",
-    "work.max_memory_mib note": "It declines tasks that may need more. The default is 512.",
+    "work.max_memory_mib note":
+      "It declines tasks that may need more. Most jobs ask for 512, so it gets little work with less.",
     "containers.memory_mib": "Memory for containers (MiB)",
     "containers.memory_mib note": "All container tasks together stay within this.",
     wrongMode: "Choose one of these.",
@@ -54,7 +55,8 @@ export const settingsWords = texts({
     "work.cores": "스레드 수",
     "work.cores note": "한 번에 실행할 일감의 수입니다.",
     "work.max_memory_mib": "일감 하나의 메모리(MiB)",
-    "work.max_memory_mib note": "이보다 많이 쓸 수 있는 일감은 맡지 않습니다. 기본값은 512입니다.",
+    "work.max_memory_mib note":
+      "이보다 많이 쓸 수 있는 일감은 맡지 않습니다. 대부분의 작업은 512를 요구하므로, 이보다 낮추면 일감이 거의 없습니다.",
     "containers.memory_mib": "컨테이너의 메모리(MiB)",
     "containers.memory_mib note": "모든 컨테이너 일감이 합쳐서 이만큼까지 씁니다.",
     wrongMode: "이 가운데 하나를 고르세요.",

@@ -197,7 +197,7 @@ const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(
 
 /** Where the worker's own words are about one job, and say nothing without it. */
 const ENGLISH_REASONS: ReadonlyMap<string, string> = new Map([
-  ["all-done", "No posted job has any tasks left. Nothing is wrong: the worker takes new jobs as they arrive."],
+  ["all-done", "No posted job has any unclaimed tasks. Nothing is wrong: the worker takes new jobs as they arrive."],
 ]);
 
 /** A reason by its code, whole with what to do; undefined where the worker's own words stand, which are English. */

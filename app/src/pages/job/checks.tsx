@@ -86,11 +86,11 @@ function Found({ job, checks: { findings }, fates: { open, paid, gone } }: Check
 }
 
 /** What the checks rule out once they are all made, and what became of the audits. */
-function conclusionOf(findings: Findings, job: JobView): string {
+function conclusionOf(findings: Findings): string {
   const { progress, audits } = findings;
   const { results, depth, segments } = progress;
   if (results === 0 || !isChecked(findings)) return "";
-  const audited = audits && job.isProvable ? t.audits(number(audits.answered), number(audits.drawn)) : "";
+  const audited = audits && audits.drawn > 0 ? t.audits(number(audits.answered), number(audits.drawn)) : "";
   if (segments) return `${segments.confirmed === segments.total ? t.allConfirmed : t.noneRuledOut} ${audited}`;
   const { errorRate, confidence, isTargeted, uncheckedWorkers } = assuranceOf(depth);
   if (errorRate === 0 || errorRate === 1) return `${errorRate === 0 ? t.allChecked : t.noneRuledOut} ${audited}`;
@@ -116,7 +116,7 @@ export function ChecksPart(props: ChecksProps): JSX.Element {
   return (
     <div class="job-checks">
       <p class="note">
-        {sentence()} {conclusionOf(findings, props.job)}{" "}
+        {sentence()} {conclusionOf(findings)}{" "}
         {findings.isOver && !isRunning ? null : (
           <button type="button" class="plain" onClick={isRunning ? stop : start}>
             {isRunning ? t.stop : t.start}

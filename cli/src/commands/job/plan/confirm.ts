@@ -8,13 +8,11 @@ import {
   roughCon,
 } from "@conun/cli-kit";
 import {
-  batchRange,
   type Client,
   type Estimate,
   expectedWindow,
   type JobSpec,
   NOBODY,
-  oddsOfJob,
   type PastPrices,
   type Provenance,
 } from "@conun/sdk";
@@ -86,10 +84,6 @@ export async function describeEstimate(
     ["guarantee", guaranteeText(estimate.guarantee, spec, names)],
     ["verified by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
-    [
-      "spot checks",
-      estimate.spec.resolver === NOBODY || estimate.check === 0 ? undefined : describeChecking(estimate.spec),
-    ],
     ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
     [
       "paid",
@@ -144,22 +138,10 @@ export function judgeOf(spec: JobSpec): string {
 function describeOdds({ spec, odds }: Estimate): string {
   if (spec.resolver === NOBODY) {
     const isOutvoted = odds.survives === 0;
-    return isOutvoted ? "is outvoted, unless a majority colludes on it" : "is paid: nobody checks the single worker";
+    return isOutvoted ? "is outvoted, unless a majority colludes on it" : "is paid, even if a spot check finds it";
   }
-  const found = `without either, ${percent(1 - odds.survives)} of wrong results are found`;
-  return `is refuted by anyone who recomputes it (a watcher, or audit-job), for a share of the stake; ${found}`;
-}
-
-/** Share of tasks in the example of what checking helps. */
-const CHECKED = 0.05;
-
-/** What looking at a few results oneself helps: more, the more of a batch is wrong. */
-function describeChecking(spec: JobSpec): string {
-  const paid = (wrongTasks: number) => percent(oddsOfJob(spec, { rechecked: CHECKED, wrongTasks }).survives);
-  const tasks = Number(batchRange(spec, 0n).count);
-  const whole = tasks === 1 ? "" : `, a batch of ${tasks} wrong tasks with probability ${paid(tasks)}`;
-  const audit = `audit-job --share ${CHECKED} --challenge`;
-  return `if you run \`${audit}\`, one wrong task is paid with probability ${paid(1)}${whole}; without --share, none is`;
+  const found = `audits alone find ${percent(1 - odds.survives)} of wrong results`;
+  return `is refuted by whoever recomputes it (your spot checks, a watcher or audit-job), for a share of the stake; ${found}`;
 }
 
 /** A share in percent, to two digits of what is missing to none or to all: 99.87 % is not 100 %. */

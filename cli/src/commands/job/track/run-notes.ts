@@ -126,7 +126,7 @@ function fraudText(
     ? "Their unconfirmed segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted or outvoted."
     : results.every(({ node }) => node !== undefined)
       ? "One node of their public fleet computed them. All its tasks are recomputed locally, and more of the fleet's others are checked."
-      : "All their tasks are recomputed locally, so your results are correct.";
+      : "All their tasks are recomputed locally, and you get those results.";
   const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
   const fault = results.every(({ isMisbilled }) => isMisbilled)
     ? "billed a number of steps that does not match their results"
