@@ -283,11 +283,31 @@ describe("spot checks beside audits", () => {
     expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(900).sort());
   });
 
+  it("give a reader that waits no result while its worker's checks still run", async () => {
+    await start({ tasks: 300 }, { wait: true });
+    await play();
+    expect(job.results).to.have.length(300);
+    const passedFor = ({ index, at }) => job.runs.filter(({ task, to }) => (task - index) % WORKERS === 0 && to <= at);
+    const sampled = job.results.filter(({ check }) => check === "sampled");
+    expect(Math.min(...sampled.map((one) => passedFor(one).length))).to.be.at.least(44);
+  });
+
+  it("give a reader that waits no forgery of an auditor that reveals first", async () => {
+    await start({ tasks: 800, batchSize: 40, seconds: 1, threads: 64 }, { wait: true, isLocal: true });
+    for (const batch of range(20)) job.claim(batch, 0);
+    for (const batch of range(19)) job.reveal(batch);
+    await pass(10);
+    const [, revealAudit] = job.audit(19, 1, undefined, (result, task) => (task === 799 ? forged(result) : result));
+    revealAudit();
+    await pass(10);
+    expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(800).sort());
+  });
+
   it("check the batches whose audits lapse, although earlier audits were enough", async () => {
-    await start({ tasks: 180, auditShare: 1 });
-    const forge = (result, task) => (task === 177 ? forged(result) : result);
+    await start({ tasks: 210, auditShare: 1 }, { wait: true });
+    const forge = (result, task) => (task === 162 ? forged(result) : result);
     await play({ forge, reveals: (both, batch) => (batch < 162 ? both : []) });
-    expect(job.texts).to.deep.equal(right(180));
+    expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(210).sort());
   });
 
   it("check a batch whose auditor never reveals", async () => {

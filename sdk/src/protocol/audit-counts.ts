@@ -50,11 +50,13 @@ export function countAudits(jobs: readonly AuditedJob[]): AuditCounts {
   return counts;
 }
 
-/** The batches that were drawn for an audit, and revealed although no auditor has committed to a result. */
-export function lapsedAudits(job: AuditedJob & Pick<JobState, "batches">): Set<bigint> {
-  const abandoned = [...job.batches.values()].filter(({ assignments }) => {
+/** Those of some revealed batches that were drawn for an audit, although no auditor has committed to a result. */
+export function lapsedAudits(job: AuditedJob, revealed: readonly BatchState[]): Set<bigint> {
+  const numbers = new Set(revealed.map(({ batch }) => batch));
+  const timeline = job.timeline.filter((event) => isBatchEvent(event) && numbers.has(event.batch));
+  const abandoned = revealed.filter(({ assignments }) => {
     const audits = assignments.filter(({ slot }) => isAuditSlot(job.spec, slot));
     return audits.length > 0 && !audits.some(hasAnswered);
   });
-  return new Set([...replayAudits(job).lapsed, ...abandoned.map(({ batch }) => batch)]);
+  return new Set([...replayAudits({ ...job, timeline }).lapsed, ...abandoned.map(({ batch }) => batch)]);
 }

@@ -117,16 +117,16 @@ export class SimulatedJob {
   }
 
   /**
-   * An honest auditor computes a claimed batch too, and both commit.
+   * An auditor computes a claimed batch too, and both commit.
    *
    * @returns Functions that reveal the worker's result and the auditor's.
    */
-  audit(batch, auditor, forge = (result, _task) => result) {
+  audit(batch, auditor, forge = (result, _task) => result, forgeAudit = (result, _task) => result) {
     this.#add({ name: "ResultCommitted", batch, commitment: SEED });
     this.#add({ name: "AuditOpened", batch, slots: 2 });
     this.#add({ name: "BatchClaimed", batch, slot: 1, owner: ownerOf(auditor), deadline: 2 ** 32, stepPrice: 1n });
     this.#add({ name: "ResultCommitted", batch, slot: 1, commitment: SEED });
-    return [forge, (result) => result].map((change, slot) => () => {
+    return [forge, forgeAudit].map((change, slot) => () => {
       const { results, resultRoot } = this.#compute(batch, change);
       this.#published.set(resultRoot, results);
       const totalSteps = results.reduce((sum, { steps }) => sum + steps, 0n);

@@ -44,21 +44,26 @@ export class ConfidenceChecks {
   readonly #parts: Parts;
   readonly #size: number;
   readonly #samples: WorkerSamples<Drawn>;
+  /** The batches whose audits nobody has taken, and a sample of their arrivals. A forger may foresee when auditors are absent. */
+  readonly #lapsed = new Set<bigint>();
+  readonly #lapses: WorkerSamples<Arrival>;
   readonly #entries = new Map<Arrival, Entry>();
   /** By owner: its batches on which a second owner agrees, or is expected to. */
   readonly #credits = new Map<string, number>();
+  /** By owner: the arrivals on which its checks or audits may still run. */
+  readonly #watched = new Map<string, Set<Arrival>>();
   /** By owner and auditor: the number of audits. Its keys include the owners that only audit. */
   readonly #audits = new Map<string, Map<string, number>>();
   /** Owners that have withheld a committed result, as a forger does that is drawn for an audit. They get no credit. */
   readonly #withholders = new Set<string>();
   readonly #seen = { tasks: 0, steps: 0 };
   #isSlow = false;
-  #hasCheckedLapses = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#size = checksFor(parts.confidence);
     this.#samples = new WorkerSamples(this.#size, secret);
+    this.#lapses = new WorkerSamples(this.#size, secret);
   }
 
   /** Whether audits are worth waiting for: the sample is slow, and a second owner is at work. */
@@ -72,11 +77,17 @@ export class ConfidenceChecks {
     this.#credits.set(owner, this.#credits.get(owner) ?? 0);
     this.#auditsOf(owner);
     if (this.#parts.countsAudits) this.#measure(results);
-    for (const describe of candidates) this.#samples.add(owner, describe);
-    const entry: Entry = { owner, tasks: batch.count, agreement: "none", relying: [] };
+    const isAudited = this.#isSlow && (arrival.owners.size > 1 || awaitsReveal(batch));
+    const isCredited = isAudited && (!this.#parts.lacksLottery || this.#admitAudit(owner, batch));
+    // Unless the worker's reveal is awaited, an auditor that has revealed first must pass the checks itself.
+    const [revealer = owner] = arrival.owners;
+    const checked = isCredited || arrival.owners.has(owner) ? owner : revealer;
+    for (const describe of candidates) this.#samples.add(checked, describe);
+    const entry: Entry = { owner: checked, tasks: batch.count, agreement: "none", relying: [] };
     this.#entries.set(arrival, entry);
-    if (!this.#isSlow || (arrival.owners.size < 2 && !awaitsReveal(batch))) return;
-    if (this.#parts.lacksLottery && !this.#admitAudit(owner, batch)) return;
+    if (this.#lapsed.has(arrival.batch)) this.#lapses.add(checked, () => arrival);
+    if (!isCredited) return;
+    this.#watchChecks(arrival);
     this.#parts.awaitAgreement(arrival, this.#expectAgreement(arrival, entry));
     this.see(batch, arrival);
   }
@@ -91,32 +102,42 @@ export class ConfidenceChecks {
       this.#entries.get(arrival)?.endWait?.();
   }
 
+  /** Finds the lapsed audits among the batches that have changed. Their results arrive after this. */
+  seeLapses(state: JobState, changed: readonly BatchState[]): void {
+    const revealed = changed.filter(({ assignments }) =>
+      assignments.some(({ resultRoot }) => resultRoot !== undefined),
+    );
+    if (!this.#parts.countsAudits || revealed.length === 0) return;
+    for (const batch of lapsedAudits(state, revealed)) this.#lapsed.add(batch);
+  }
+
   /** Starts the checks that have become due. @param part Of each owner's checks, from 0 to 1. */
   draw(part: number): void {
     for (const drawn of this.#samples.draw(part, (owner) => this.#creditOf(owner))) {
       const entry = this.#entries.get(drawn.arrival);
       if (entry?.agreement === "expected") entry.relying.push(drawn);
-      else if (entry?.agreement !== "reached") this.#parts.check(drawn);
+      else if (entry?.agreement !== "reached") this.#check(drawn);
     }
+    if (part < 1) return;
+    for (const arrival of this.#lapses.draw(1, (owner) => this.#sparedLapses(owner))) this.#checkOne(arrival);
   }
 
-  /** Whether all checks have begun that a reader needs before it may rely on an arrival. */
+  /** Whether all checks have ended that a reader needs before it may rely on an arrival. Most concern other arrivals. */
   covers(arrival: Arrival): boolean {
     const entry = this.#entries.get(arrival);
     if (entry === undefined || entry.agreement === "reached") return true;
-    return this.#samples.isDrawn(entry.owner, this.#creditOf(entry.owner));
+    const { owner } = entry;
+    if (this.#lapsed.has(arrival.batch) && !this.#lapses.isDrawn(owner, this.#sparedLapses(owner))) return false;
+    const unfinished = this.#unfinishedOf(owner);
+    const expected = unfinished.filter((one) => this.#entries.get(one)?.agreement === "expected").length;
+    return (
+      unfinished.length === expected && this.#samples.isDrawn(owner, Math.max(0, this.#creditOf(owner) - expected))
+    );
   }
 
-  /** Checks a task of each batch whose audit nobody has taken, once. A forger may foresee when auditors are absent. */
-  checkLapses(state: JobState): void {
-    if (!this.#isSlow || this.#hasCheckedLapses) return;
-    this.#hasCheckedLapses = true;
-    const lapsed = lapsedAudits(state);
-    const samples = new WorkerSamples<Arrival>(this.#size, secret);
-    for (const [arrival, { owner }] of this.#entries) {
-      if (lapsed.has(arrival.batch) && this.#creditOf(owner) > 0) samples.add(owner, () => arrival);
-    }
-    for (const arrival of samples.draw(1)) this.#checkOne(arrival);
+  /** The checks that an owner's lapsed audits can do without: all of them, unless its other audits count. */
+  #sparedLapses(owner: string): number {
+    return this.#creditOf(owner) > 0 ? 0 : this.#size;
   }
 
   /** Counts an audit, unless its auditor has had the share of the owner's checks that a lottery might have given it. */
@@ -152,13 +173,31 @@ export class ConfidenceChecks {
     if (isAgreed) return true;
     this.#addCredit(owner, -1);
     if (!arrival.owners.has(owner)) this.#withhold(owner);
-    for (const drawn of relying) this.#parts.check(drawn);
+    for (const drawn of relying) this.#check(drawn);
     if (relying.length === 0) this.#checkOne(arrival);
     return false;
   }
 
+  #watchChecks(arrival: Arrival): void {
+    const { owner } = this.#entries.get(arrival) as Entry;
+    this.#watched.set(owner, (this.#watched.get(owner) ?? new Set<Arrival>()).add(arrival));
+  }
+
+  /** The arrivals of an owner on which a check or an audit has yet to end. */
+  #unfinishedOf(owner: string): Arrival[] {
+    const watched = this.#watched.get(owner) ?? new Set<Arrival>();
+    for (const one of watched) if (one.pending === 0 && one.review !== "running") watched.delete(one);
+    return [...watched];
+  }
+
+  #check(drawn: Drawn): void {
+    this.#watchChecks(drawn.arrival);
+    this.#parts.check(drawn);
+  }
+
   #checkOne(arrival: Arrival): void {
     const { tasks } = this.#entries.get(arrival) as Entry;
+    this.#watchChecks(arrival);
     this.#parts.checkAt(arrival, Math.floor(secret() * tasks));
   }
 
@@ -178,6 +217,7 @@ export class ConfidenceChecks {
   #addCredit(owner: string, checks: number): void {
     this.#credits.set(owner, (this.#credits.get(owner) ?? 0) + checks);
     this.#samples.reconsider(owner);
+    this.#lapses.reconsider(owner);
   }
 
   #withhold(owner: string): void {

@@ -234,6 +234,7 @@ export class SpotChecker {
   see(state: JobState, changed: readonly BatchState[], progress: Progress): void {
     const now = performance.now() / 1000;
     this.#state = state;
+    this.#confidence?.seeLapses(state, changed);
     for (const batch of changed) {
       for (const refuted of batch.assignments.filter(isRefuted)) this.#seeRefuted(batch, refuted);
       const arrival = this.#arrivals.get(batch.batch);
@@ -474,7 +475,6 @@ export class SpotChecker {
   #drawSamples(): void {
     const part = this.#duePart;
     this.#confidence?.draw(part);
-    if (this.#arrivedPart === 1 && this.#state !== undefined) this.#confidence?.checkLapses(this.#state);
     for (const drawn of this.#nodes.draw(this.#waits ? 1 : part)) this.#checkSampled(drawn);
     if (this.#awaitsAudits && part === 1) this.#clearAll();
   }
@@ -744,6 +744,8 @@ export class SpotChecker {
     this.#busy++;
     work().then(() => {
       this.#busy--;
+      // It may have been the last check that other arrivals were waiting for.
+      if (this.#awaitsAudits) this.#clearAll();
       this.#job.onChange();
     }, this.#job.onError);
   }
