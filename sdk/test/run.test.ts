@@ -1,9 +1,11 @@
+import { rejects } from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { mock } from "node:test";
 import { expect } from "chai";
 import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
+import { failure } from "../src/errors/failure.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
 import { ChallengeLimit } from "../src/requester/loop/challenge-limit.ts";
 import { Challenges } from "../src/requester/loop/challenges.ts";
@@ -293,7 +295,22 @@ describe("runJob", function () {
     const refuting = start(other, { until: "checked" });
     await timeOut(other, 1);
     await refuting.done;
+    const { provider } = conun.client;
+    const getLogs = provider.getLogs.bind(provider);
+    let nextFailure = () => undefined;
+    // Only the look-up of suspects names owners without a job.
+    const logs = mock.method(provider, "getLogs", (filter) => {
+      const error = filter.topics[1] === null && nextFailure();
+      return error ? Promise.reject(error) : getLogs(filter);
+    });
+    const outages = Array(20).fill(failure("CHAIN_UNAVAILABLE", "The logs are down."));
+    nextFailure = () => outages.pop();
     expect(await job.hasSuspects()).to.equal(true);
+    nextFailure = () => new Error("Too many topics.");
+    const blind = start(await conun.attach(job.id), { until: "checked", check: { share: 0 }, challenge: false });
+    await rejects(blind.done, /Too many topics/);
+    expect(blind.texts).to.deep.equal([]);
+    logs.mock.restore();
     const run = start(await conun.attach(job.id), { until: "checked", check: { share: 0 }, challenge: false });
     expect((await run.done).checked).to.include({ corrected: 1 });
     expect(run.texts).to.deep.equal(["4\n"]);

@@ -1,6 +1,7 @@
 /** The signed list of the nodes that a coordinator has excluded: `docs/design/formats.md`, section 17. */
 import { hashMessage, type Signer } from "ethers";
 import * as z from "zod/mini";
+import { isOutage } from "../outages/retry.ts";
 import type { Address } from "../protocol/primitives.ts";
 import { readJson, send } from "../storage/http/requests.ts";
 import { isHttpAddress, MAX_PROVIDERS } from "../storage/manifest-uri.ts";
@@ -71,7 +72,11 @@ export function sendExclusions(
   });
 }
 
-/** The newest list with the coordinator's signature at the HTTP services among `providers`; undefined if none has one. */
+/**
+ * The newest list with the coordinator's signature at the HTTP services among `providers`; undefined if none has one.
+ *
+ * @throws StorageError if none of them answers.
+ */
 export async function fetchExclusions(
   providers: readonly string[],
   owner: ListOwner,
@@ -79,13 +84,16 @@ export async function fetchExclusions(
 ): Promise<ExclusionList | undefined> {
   const listAt = async (url: string, limited: AbortSignal): Promise<ExclusionList[]> => {
     const response = await send({ url }, { path: pathOf(owner), signal: limited });
-    const list = exclusionsSchema.parse(await readJson(response, EXCLUSION_LIMITS.bytes));
-    return isListOf(owner, list) ? [list] : [];
+    const { data: list } = exclusionsSchema.safeParse(await readJson(response, EXCLUSION_LIMITS.bytes));
+    return list !== undefined && isListOf(owner, list) ? [list] : [];
   };
   const urls = [...new Set(providers)].filter(isHttpAddress).slice(0, MAX_PROVIDERS);
-  const lists = await Promise.all(
-    urls.map((url) => within(url, TIMEOUT_MS, signal, (limited) => listAt(url, limited)).catch(() => [])),
+  const answers = await Promise.allSettled(
+    urls.map((url) => within(url, TIMEOUT_MS, signal, (limited) => listAt(url, limited))),
   );
   signal?.throwIfAborted();
-  return lists.flat().sort((a, b) => b.sequence - a.sequence)[0];
+  const outages = answers.flatMap((one) => (one.status === "rejected" && isOutage(one.reason) ? [one.reason] : []));
+  if (urls.length > 0 && outages.length === urls.length) throw outages[0];
+  const lists = answers.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+  return lists.sort((a, b) => b.sequence - a.sequence)[0];
 }

@@ -385,6 +385,7 @@ export class Job {
    * The nodes of public fleets that computed results of this job and were excluded since, with their tasks. Checked readings
    * compute those tasks again. A repost or a later segment is a job of its own.
    *
+   * @throws StorageError if no storage service of the job answers.
    * @example const { nodes } = await job.exclusions();
    */
   async exclusions({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<NodeExclusions> {

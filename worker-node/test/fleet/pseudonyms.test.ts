@@ -95,7 +95,7 @@ describe("pseudonyms and exclusions of public nodes", () => {
     coordinator();
     await showsTasks(second, [0, 3]);
     await service.stop();
-    expect(await read(first)).to.deep.equal({ nodes: [], unlisted: [signer.address] });
+    await rejects(read(first), { code: "STORAGE_UNREACHABLE" });
     await startStorage();
     const moved = { ...first, hint: `${CID} ${service.url}` };
     await showsTasks(moved, [0, 3]);

@@ -1,3 +1,4 @@
+import { isOutage } from "../../outages/retry.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { Downloads, type DownloadsOptions } from "../track/downloads.ts";
@@ -16,7 +17,7 @@ const WAITING_BYTES = 128 * 2 ** 20;
 export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime" | "lab"> {
   /** Its state at each look at the chain, without end. */
   readonly looks: (signal: AbortSignal) => AsyncIterator<Look>;
-  /** Never rejects. */
+  /** Its failure ends the reading. */
   readonly suspects: (state: JobState, signal: AbortSignal) => Promise<Suspects>;
   readonly fetch: (...asked: [...Parameters<DownloadsOptions["fetch"]>, AbortSignal]) => Promise<readonly TaskResult[]>;
 }
@@ -131,7 +132,8 @@ export async function* readResults(
         next = "asked";
         void Promise.allSettled([looks.next()]).then(([look]) => {
           next = look;
-          if (look.status === "rejected") lookFailed.abort();
+          // After a timeout the chain still answers, and the revealed results need the look-up.
+          if (look.status === "rejected" && isOutage(look.reason)) lookFailed.abort(look.reason);
           onChange();
         });
       }

@@ -1,6 +1,8 @@
 import type { Client } from "../../client/client.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { fetchExcludedNodes } from "../../extensions/requester.ts";
+import { outageLimit } from "../../outages/limit.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { nodesIn } from "../../protocol/node-label.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
@@ -18,17 +20,18 @@ export interface Suspects {
 /** Owners in one query of the chain's logs. Nodes limit the topics of a filter. */
 const OWNERS_AT_ONCE = 100;
 
-/** A source that does not answer names nobody: the job's own checks do not depend on it. */
+/** Waits through an outage as other reads do. @throws The error of the chain or the storage, since unknown suspects must not pass. */
 export async function findSuspects(
   client: Client,
   state: JobState,
   signal: AbortSignal | undefined,
 ): Promise<Suspects> {
+  const limit = { seconds: outageLimit(client) };
   const [owners, excluded] = await Promise.all([
-    refutedElsewhere(client, state, signal).catch(() => []),
-    fetchExcludedNodes(client.chainId, [state], signal).catch(() => undefined),
+    throughOutage(() => refutedElsewhere(client, state, signal), signal, limit),
+    throughOutage(() => fetchExcludedNodes(client.chainId, [state], signal), signal, limit),
   ]);
-  return { owners, nodes: new Set(excluded?.nodes.keys()) };
+  return { owners, nodes: new Set(excluded.nodes.keys()) };
 }
 
 export async function hasSuspects(client: Client, state: JobState, signal: AbortSignal | undefined): Promise<boolean> {
