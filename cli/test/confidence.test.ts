@@ -140,6 +140,8 @@ describe("a job with a confidence", function () {
     it("ends entirely right if its requester waits", async () => {
       const { stderr } = await post("--out", path("waiting"), "--early");
       expect(stderr).to.include("returned wrong results");
+      // The forger never answers.
+      expect(stderr.match(/^All results are checked\. .* does not answer loses at \d/gm), stderr).to.have.length(1);
       expect(await files("waiting")).to.deep.equal(primes);
     });
   });

@@ -1,5 +1,15 @@
 /** The disputes that keep results of a job from being paid or refuted. */
-import { type Client, clockEnd, getDisputeEvents, getGameClock, type Hex, type JobId, type JobState } from "@conun/sdk";
+import {
+  type Client,
+  clockEnd,
+  type GameClock,
+  getDisputeEvents,
+  getGameClock,
+  type Hex,
+  type JobId,
+  type JobState,
+  type PlayedGame,
+} from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
 import { count, table, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
@@ -15,6 +25,16 @@ export interface OpenDispute {
   readonly waitsFor: "worker" | "challenger";
   /** Unix seconds. */
   readonly deadline: number;
+}
+
+const awaitedSide = ({ state }: GameClock): OpenDispute["waitsFor"] => (state === "picking" ? "challenger" : "worker");
+
+/** Why a command stays although it has its results; undefined if none of its disputes waits for a worker. */
+export function disputeWaitText(games: Iterable<PlayedGame>): string | undefined {
+  const unanswered = [...games].find(({ clock }) => awaitedSide(clock) === "worker");
+  if (unanswered === undefined) return undefined;
+  const deadline = timeText(clockEnd(unanswered.clock));
+  return `All results are checked. This command stays for its disputes, so that wrong results are not paid. A worker that does not answer loses at ${deadline}.`;
 }
 
 /** @param run The ids of all jobs of the long run that this job starts. @returns The earliest deadline first. */
@@ -36,8 +56,7 @@ export async function openDisputes(
       const { id: gameId, jobId, batch } = event;
       const clock = await getGameClock(client, { id: gameId, resolver, signal });
       if (clock.state === "over") continue;
-      const waitsFor = clock.state === "picking" ? "challenger" : "worker";
-      disputes.push({ gameId, jobId, batch, waitsFor, deadline: clockEnd(clock) });
+      disputes.push({ gameId, jobId, batch, waitsFor: awaitedSide(clock), deadline: clockEnd(clock) });
     }
   }
   return disputes.sort((a, b) => a.deadline - b.deadline);

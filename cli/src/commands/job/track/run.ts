@@ -28,6 +28,7 @@ import { describeRepost } from "../reposts.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
 import { topUpStarter } from "../submit/top-up.ts";
 import { forgetJob } from "../submit/unfinished.ts";
+import { disputeWaitText } from "./disputes.ts";
 import type { JobScreen } from "./follow.ts";
 import { runNotes } from "./run-notes.ts";
 
@@ -102,6 +103,14 @@ export async function showRun(
     await topUpStarter(context, job);
   };
 
+  let owesDisputeNote = false;
+  const explainDisputes = (): void => {
+    const text = owesDisputeNote ? disputeWaitText(games.values()) : undefined;
+    if (text === undefined) return;
+    owesDisputeNote = false;
+    screen.note(text);
+  };
+
   const onEvent = (event: RunEvent): unknown => {
     switch (event.type) {
       case "progress":
@@ -132,6 +141,8 @@ export async function showRun(
       }
       case "complete":
         screen.complete();
+        owesDisputeNote = true;
+        explainDisputes();
         return sink.complete?.();
       case "repost":
         return screen.note(describeRepost(event.repost, wordsFor(context)));
@@ -141,6 +152,7 @@ export async function showRun(
         const move = event.progress.stage === "playing" ? event.progress.event : undefined;
         if (move?.type === "game") games.set(move.game.id, move.game);
         if (move?.type === "over") games.delete(move.game.id);
+        explainDisputes();
         return warn(event);
       }
       case "challenging":
