@@ -97,7 +97,8 @@ class Executing(WithJobs):
     def test_a_replaced_result_is_reported(self):
         self.gather_until_shutdown()
         self.enterContext(tampered("posted", lambda event: [event, result_event(0, b'["wrong",null,""]')]))
-        with warnings.catch_warnings(record=True, action="always") as caught, executor() as pool:
+        caught = self.enterContext(warnings.catch_warnings(record=True, action="always"))
+        with contextlib.suppress(conun.ResultReplaced), executor() as pool:
             first, _ = pool.submit(list, "a"), pool.submit(abs, 1)
         # Whether the wrong one was delivered depends on how soon it was read.
         self.assertEqual(pool.replaced.get(first, first.result()), ["a"])

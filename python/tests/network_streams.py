@@ -55,7 +55,8 @@ class Streams(WithJobs):
             return [result_event(1, b'["wrong",null,""]')]
 
         right = []
-        with warnings.catch_warnings(record=True, action="always") as caught, executor(native=True) as pool:
+        caught = self.enterContext(warnings.catch_warnings(record=True, action="always"))
+        with self.assertRaises(conun.ResultReplaced), executor(native=True) as pool:
             pool.submit(time.sleep, 0).result()
             with tampered("result", wrong_first):
                 corrected = pool.submit(abs, -1)

@@ -278,6 +278,21 @@ class Corrections(unittest.TestCase):
                 next(loop)
         self.assertEqual(results.replaced, {0: 1, 1: 2})
 
+    def test_an_executor_that_has_given_a_forged_result_does_not_end_as_a_success(self):
+        forged, first, second = (output for _, output in outputs_of(Parcel(float, [(9,), (1,), (2,)])))
+        events = [{"event": "posted", "jobId": "0x1"}, result_event(0, forged)]
+        self.enterContext(mock.patch("conun.run.Command", lambda _: EndedCommand(events)))
+        self.enterContext(mock.patch.multiple("conun.gathering", QUIET_SECONDS=600, GATHERING_SECONDS=600))
+        self.enterContext(warnings.catch_warnings(action="ignore"))
+        pool = conun.Executor(progress=False, trial=False)
+        future, _ = pool.submit(float, 1), pool.submit(float, 2)
+        future.add_done_callback(lambda _: events.extend([result_event(0, first), result_event(1, second)]))
+        with self.assertRaisesRegex(conun.ResultReplaced, "executor.replaced"), pool:
+            pass
+        self.assertEqual((future.result(), pool.replaced), (9, {future: 1}))
+        with self.assertRaises(KeyError), pool:
+            raise KeyError
+
 
 class Effects(Project):
     def setUp(self):

@@ -72,7 +72,7 @@ class Delivery:
     def replace(self, futures: Mapping[int, CallFuture], index: int, value: Any) -> str | None:
         """Says where the correct value is, unless the wrong one was never delivered."""
         future = futures.get(index)
-        if future and not future.done():
+        if future and (future.cancelled() or not future.done()):
             return None
         # The requester may have dropped the future.
         self.replaced[future or Future()] = value

@@ -87,4 +87,4 @@ class Caller:
 
 
 class ResultReplaced(UserWarning):
-    """A result that was given has been found wrong since. A map raises it at its end, and an executor warns."""
+    """A result that was given has been found wrong since. A map raises it at its end, and an executor at shutdown."""

@@ -11,7 +11,7 @@ from decimal import Decimal
 from typing import Any, ParamSpec, TypeVar, Unpack
 
 from .dispatcher import Dispatcher
-from .errors import Caller
+from .errors import Caller, ResultReplaced
 from .files import Files
 from .initializer import Initializer
 from .iterables import is_passive
@@ -122,7 +122,16 @@ class Executor(concurrent.futures.Executor):
         return results_of(collections.deque(submit_next(buffersize)), lambda: submit_next(1), deadline)
 
     def shutdown(self, wait: bool = True, *, cancel_futures: bool = False) -> None:
-        """cancel_futures: also cancels jobs that are posted; work that has not started is refunded."""
+        """After waiting, raises `ResultReplaced` if a future has had a wrong result.
+
+        cancel_futures: also cancels jobs that are posted; work that has not started is refunded.
+        """
+        self._close(wait, cancel_futures)
+        if wait and self.replaced:
+            remedy = "`executor.replaced` has the right values, by future"
+            raise ResultReplaced(f"Futures have had results that a later check found wrong: {remedy}.")
+
+    def _close(self, wait: bool, cancel_futures: bool) -> None:
         if cancel_futures:
             self._dispatcher.cancel()
         self._dispatcher.close()
@@ -134,8 +143,11 @@ class Executor(concurrent.futures.Executor):
                 raise
 
     def __exit__(self, kind: type[BaseException] | None, *_: Any) -> None:
-        """An exception cancels the remaining calls: they would cost money."""
-        self.shutdown(cancel_futures=kind is not None)
+        """An exception cancels the remaining calls, which would cost money, and no other takes its place."""
+        if kind is None:
+            self.shutdown()
+        else:
+            self._close(wait=True, cancel_futures=True)
 
 
 def batched(values: Iterator[R], size: int) -> Iterator[list[R]]:
