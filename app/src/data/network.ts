@@ -78,7 +78,8 @@ export function network(): Network {
 
 export async function loadNetworks(): Promise<void> {
   try {
-    const response = await fetch("./networks.json", { cache: "no-cache", headers: accessHeaders(takeInvitation()) });
+    const headers = accessHeaders(await takeInvitation());
+    const response = await fetch("./networks.json", { cache: "no-cache", headers });
     const refusal = accessRefusalIn(response.status, (name) => response.headers.get(name));
     if (refusal !== undefined) {
       networks.value = { state: "missing", reason: refusal.message, isClosed: true };

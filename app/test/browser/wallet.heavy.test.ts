@@ -25,6 +25,22 @@ describe("the wallet of the web app, in a real browser", function () {
     stage = await openStage();
   });
 
+  it("keeps an invitation encrypted, also one that an earlier release has stored", async () => {
+    const [given, older] = ["a", "b"].map((letter) => letter.repeat(43));
+    const { page } = await stage.page(`#invitation=${given}`, { context: { serviceWorkers: "block" } });
+    const expectKept = async (secret) => {
+      await page.waitForFunction(() => localStorage.getItem("conun.invitation") === "", undefined, { timeout: 20_000 });
+      const [request] = await Promise.all([page.waitForRequest(/networks\.json/), page.reload()]);
+      expect(request.headers().authorization).to.equal(`Bearer ${secret}`);
+      expect(JSON.stringify(await page.context().storageState({ indexedDB: true }))).not.to.include(secret);
+    };
+    await expectKept(given);
+    await page.evaluate((secret) => localStorage.setItem("conun.invitation", secret), older);
+    await page.reload();
+    await expectKept(older);
+    await page.context().close();
+  });
+
   it("one click makes an account that can pay; it sends, and is there after a reload", async () => {
     const { page, errors } = await stage.page("#/me", { width: 360 });
     const { chain, deployment } = stage.market;
