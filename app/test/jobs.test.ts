@@ -7,6 +7,7 @@ const job = (change: Partial<JobRow> = {}): JobRow => ({
   id: "0x01",
   requester: "0xAb",
   name: "Circles",
+  tasks: 20,
   batches: 10,
   settled: 0,
   refunded: 0,

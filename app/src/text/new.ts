@@ -176,6 +176,9 @@ export const newWords = texts({
     approveTitle: "Post this job",
     yourBudget: "Budget",
     likely: "Estimated cost",
+    challenge: "Needed for a challenge",
+    challengeNote:
+      "Your account has less than this beside the budget. A wrong result would be corrected, but still paid.",
     back: "Refunded",
     backNote: "the unspent budget, when the job is done",
     approveNote: "The market contract holds the budget and uses it only to pay for results. Nobody else can take it.",
@@ -374,6 +377,8 @@ export const newWords = texts({
     approveTitle: "작업 올리기",
     yourBudget: "맡겨 둘 금액",
     likely: "예상 비용",
+    challenge: "이의 제기에 필요한 금액",
+    challengeNote: "예산을 뺀 계정 잔액이 이보다 적습니다. 틀린 결과는 바로잡히지만 대금은 그대로 지급됩니다.",
     back: "돌아오는 금액",
     backNote: "작업이 끝난 뒤 쓰지 않은 금액",
     approveNote: "이 돈은 마켓 계약에 보관됩니다. 결과를 낸 컴퓨터에만 지급되며 다른 누구도 가져갈 수 없습니다.",

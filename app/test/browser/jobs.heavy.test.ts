@@ -112,7 +112,7 @@ describe("jobs, in a real browser", function () {
       ...{ id: `0x${block.toString(16).padStart(64, "0")}`, requester: { id: `0x${"ab".repeat(20)}` }, block },
       ...{ manifestDigest: "0x", manifest: { digest: "0x", name: `Number ${block}` }, batches: [], closedAt: "1" },
       ...{ batchCount: "1", settledBatches: "1", refundedBatches: "0", spent: "0", funded: "0", refunded: "0" },
-      ...{ postingDeadline: "1", postedAt: "1" },
+      ...{ taskCount: "1", postingDeadline: "1", postedAt: "1" },
     });
     type Where = { readonly block_gte?: number; readonly or?: readonly { readonly block_lt?: number }[] };
     const { chain, deployment } = stage.market;

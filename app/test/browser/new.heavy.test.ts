@@ -19,6 +19,27 @@ describe("posting work, in a real browser", function () {
       postFirstJob(stage, language));
   }
 
+  it("says before payment that the account cannot pay for a challenge", async () => {
+    const { page } = await stage.page("#/new", { width: 360, context: { serviceWorkers: "block" } });
+    await page.route(`${stage.market.chain.rpc}/**`, async (route) => {
+      const response = await route.fetch();
+      const calls = [route.request().postDataJSON()].flat();
+      const json = await response.json();
+      for (const answer of [json].flat()) {
+        const isBalance = calls.some(({ id, method }) => id === answer.id && method === "eth_getBalance");
+        if (isBalance && answer.result !== "0x0") answer.result = "0x1";
+      }
+      await route.fulfill({ response, json });
+    });
+    await ready(page);
+    await post(page).click();
+    await page.locator(".wallets button").first().click();
+    expect(await page.locator("dialog .terms").textContent()).to.match(/Needed for a challenge.*ETH.*still paid/);
+    expect(await barriers(page)).to.deep.equal([]);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await page.context().close();
+  });
+
   it("says what it leaves out of a table, and takes that when asked to", async () => {
     const { page, errors } = await stage.page("#/new", { width: 360 });
     await page.locator("[data-drop=inputs]").getByRole("radio").nth(2).check({ force: true });
@@ -49,8 +70,13 @@ describe("posting work, in a real browser", function () {
   });
 
   const WORDS = {
-    en: ["Enter a number from 0.5 to 0.999999.", "The header line and its row.", "1 task failed.", "3 batches final"],
-    ko: ["0.5 이상 0.999999 이하의 수", "열 이름 줄과 행.", "일감 1개가 실패했습니다.", "묶음 3개 중"],
+    en: [
+      "Enter a number from 0.5 to 0.999999.",
+      "The header line and its row.",
+      "1 task failed.",
+      /6 tasks · \d of 3 batches final/,
+    ],
+    ko: ["0.5 이상 0.999999 이하의 수", "열 이름 줄과 행.", "일감 1개가 실패했습니다.", "일감 6개 · 묶음 3개 중"],
   };
   for (const [language, [range, form, failure, batches]] of Object.entries(WORDS)) {
     it(`takes an own script and table from the example's form to a true job page, in ${language}`, async () => {

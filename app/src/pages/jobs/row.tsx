@@ -21,7 +21,9 @@ function Few({ job }: { readonly job: JobRow }): JSX.Element {
           <i key={at} class={state} />
         ))}
       </span>
-      <small>{t.accepted(text(job.settled), text(job.batches))}</small>
+      <small>
+        {t.tasks(text(job.tasks))} · {t.accepted(text(job.settled), text(job.batches))}
+      </small>
     </>
   );
 }

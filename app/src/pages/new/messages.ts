@@ -52,6 +52,12 @@ export interface StoredJob {
   readonly hint: string;
 }
 
+/** A stored job as it is put to the user. */
+export interface OfferedJob extends StoredJob {
+  /** Wei that one challenge needs, if the account has less. */
+  readonly challengeNeeds: bigint | undefined;
+}
+
 /** What was posted before under the same key: the same work, or other. */
 export interface PostedBefore {
   readonly posted: string;
@@ -86,5 +92,5 @@ export type News =
   | { readonly news: "long"; readonly mostSteps: bigint }
   | { readonly news: "tried"; readonly tried: Tried }
   | { readonly news: "storing"; readonly bytes: number; readonly of: number }
-  | { readonly news: "done"; readonly done: Estimate | StoredJob | PostedBefore | PreparedRepost }
+  | { readonly news: "done"; readonly done: Estimate | OfferedJob | PostedBefore | PreparedRepost }
   | ({ readonly news: "failed" } & Problem);

@@ -12,6 +12,7 @@ import { readProject } from "../../data/economy/research.ts";
 import { network } from "../../data/network.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Trouble } from "../../parts/answer.tsx";
+import { Coin } from "../../parts/coin.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
@@ -21,7 +22,7 @@ import { Exact } from "../../wallet/exact.tsx";
 import type { Desk } from "./desk.ts";
 import { DoubtNote } from "./doubt.tsx";
 import { keep } from "./kept.ts";
-import type { StoredJob, Tried } from "./messages.ts";
+import type { OfferedJob, Tried } from "./messages.ts";
 import { ProblemNote } from "./problem.tsx";
 import { SecretsNote } from "./secrets.tsx";
 import { WishFailed } from "./workshop.ts";
@@ -73,6 +74,16 @@ function Progress({ bytes: done, of, cancel }: { bytes: number; of: number; canc
   );
 }
 
+/** The trial has no account, so this is known only once a job is stored. */
+function ChallengeFunds({ wei }: { readonly wei: bigint }): JSX.Element {
+  return (
+    <>
+      <Coin wei={wei} />
+      <p class="notice stale">{t.challengeNote}</p>
+    </>
+  );
+}
+
 /** From a draft to a job on the chain: an account with money, data that is stored, and a reader who agrees. */
 export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
   const step = useSignal<Step>({ step: "resting" });
@@ -84,7 +95,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
   const hasSecrets = !areIntended(desk.secrets.value, desk.intendedSecrets.value);
   const isSound = !tried.some(({ ending, trap }) => ending !== "well" && trap !== "outOfSteps");
 
-  const store = async (conun: Conun, over: AbortSignal): Promise<StoredJob | { readonly posted: string }> => {
+  const store = async (conun: Conun, over: AbortSignal): Promise<OfferedJob | { readonly posted: string }> => {
     const draft = desk.draft.peek();
     if (draft === undefined || estimate === undefined || conun.address === undefined)
       throw new Error("nothing to post");
@@ -128,7 +139,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
     }
   };
 
-  const agree = async (job: StoredJob): Promise<string> => {
+  const agree = async ({ challengeNeeds, ...job }: OfferedJob): Promise<string> => {
     step.value = { step: "preparing" };
     const { approve } = await import("../../wallet/approve.tsx");
     const isSponsored = desk.draft.peek()?.project !== undefined;
@@ -141,6 +152,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
           // Of tasks that did not end nobody knows what they take.
           ...(estimate?.measured?.cut ? [] : [[t.likely, <Con wei={estimate?.expected ?? budget} />] as const]),
           [t.back, isSponsored ? t.payerBack : t.backNote],
+          ...(challengeNeeds === undefined ? [] : [[t.challenge, <ChallengeFunds wei={challengeNeeds} />] as const]),
         ],
         note: t.approveNote,
         act: t.post,

@@ -19,7 +19,7 @@ import { secretsIn } from "../../core/new-secrets.ts";
 import { outputOf } from "../../core/outputs.ts";
 import { namesIn } from "../../core/posted.ts";
 import { keepPosted } from "../../data/posted.ts";
-import type { DraftWish, News, PostedBefore, Problem, RepostWish, StoredJob, Tried, Wish } from "./messages.ts";
+import type { DraftWish, News, OfferedJob, PostedBefore, Problem, RepostWish, Tried, Wish } from "./messages.ts";
 import { rowFormOf } from "./row-form.ts";
 
 type Done = Extract<News, { news: "done" }>["done"];
@@ -152,7 +152,7 @@ async function store(
   program: LoadedProgram,
   { draft, estimate, mediaType, key, again }: Extract<Wish, { wish: "store" }>,
   inputBytes: number,
-): Promise<StoredJob | PostedBefore> {
+): Promise<OfferedJob | PostedBefore> {
   // The page posts with its own steps, and funds no run.
   const options = { ...optionsOf(draft, key), key, checkpoints: false as const };
   const posting = new Posting(conun, { program, inputs: () => tasksOf(draft.inputs), options });
@@ -166,7 +166,7 @@ async function store(
   const of = program.bytes.length + inputBytes;
   let [first, rest] = [0, 0];
   const progress = (): void => tell({ news: "storing", bytes: Math.min(of, first + rest), of });
-  const { spec, hint } = await posting.prepare({
+  const { spec, hint, notices } = await posting.prepare({
     name: draft.title || draft.program.name,
     description: describeSeed(options.seed ?? "index"),
     mediaType,
@@ -192,7 +192,7 @@ async function store(
   });
   const id = jobIdOf({ chainId: conun.client.chainId, market: conun.client.deployment.market, spec });
   await keepPosted(id, { ...(await namesIn(draft.inputs)), tried: estimate.measured?.results });
-  return { spec, hint };
+  return { spec, hint, challengeNeeds: notices?.find((one) => one.kind === "challenge")?.needed };
 }
 
 function problemOf(error: unknown): Problem {

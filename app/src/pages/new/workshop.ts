@@ -1,6 +1,6 @@
 import type { Estimate, PreparedRepost } from "@conun/sdk";
 import { withInvitation } from "@conun/sdk/members";
-import type { News, PostedBefore, Problem, RepostWish, StoredJob, Wish } from "./messages.ts";
+import type { News, OfferedJob, PostedBefore, Problem, RepostWish, Wish } from "./messages.ts";
 
 /** Why a wish was not fulfilled. */
 export class WishFailed extends Error {
@@ -27,7 +27,7 @@ export class Workshop {
     wish: Extract<Wish, { wish: "store" }>,
     hear: (news: News) => void,
     signal: AbortSignal,
-  ): Promise<StoredJob | PostedBefore>;
+  ): Promise<OfferedJob | PostedBefore>;
   async fulfil(wish: RepostWish, hear: (news: News) => void, signal: AbortSignal): Promise<PreparedRepost>;
   async fulfil(wish: Wish, hear: (news: News) => void, signal: AbortSignal): Promise<unknown> {
     signal.throwIfAborted();

@@ -15,6 +15,7 @@ export interface JobRow {
   /** The pool whose members alone may claim it; absent if anybody may. */
   readonly pool?: number;
   readonly isProvable?: boolean;
+  readonly tasks: number;
   readonly batches: number;
   /** Batches that ended with a result, and without. */
   readonly settled: number;
@@ -70,7 +71,7 @@ export interface NewsQuestion {
   readonly first: number;
 }
 
-type Counted = "batchCount" | "settledBatches" | "refundedBatches" | "spent" | "funded" | "refunded";
+type Counted = "taskCount" | "batchCount" | "settledBatches" | "refundedBatches" | "spent" | "funded" | "refunded";
 interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "postedAt" | "block", string> {
   readonly requester: { readonly id: string };
   readonly pool?: number;
@@ -81,7 +82,7 @@ interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "po
 
 const LOOKED_AT = 100;
 const fields = (pool: string): string => `
-  id ${pool} requester { id } manifestDigest manifest { digest name } batchCount settledBatches refundedBatches
+  id ${pool} requester { id } manifestDigest manifest { digest name } taskCount batchCount settledBatches refundedBatches
   resolver { id } spent funded refunded closedAt postingDeadline postedAt block
   batches(where: { held_gt: 0 }, first: ${LOOKED_AT}) { status }`;
 const jobsQuery = (pool: string): string =>
@@ -98,6 +99,7 @@ const rowOf = (job: Row): JobRow => ({
   name: ownName(job),
   ...(job.pool ? { pool: job.pool } : {}),
   isProvable: job.resolver !== null,
+  tasks: Number(job.taskCount),
   batches: Number(job.batchCount),
   settled: Number(job.settledBatches),
   refunded: Number(job.refundedBatches),
@@ -127,6 +129,7 @@ function loggedRow(job: LoggedJob): JobRow {
     name: undefined,
     ...(pool !== 0 && { pool }),
     isProvable: isProvable(job.spec),
+    tasks: Number(job.spec.taskCount),
     batches: Number(job.batchCount),
     settled: Number(job.settledBatches),
     refunded: Number(job.refundedBatches),
