@@ -1,4 +1,5 @@
 /** Lines of a task's log that show or suggest a wrong result, although its program exits with 0: docs/guides/containers.md, "Logs". */
+import { ERROR_PREFIX } from "../runtimes/container-result.ts";
 import { plainLine } from "./lines.ts";
 
 interface Warning {
@@ -87,7 +88,7 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
   // The start-up code of a built image.
   cutShort: {
     what: "an interruption",
-    patterns: [/^conun: error: /m],
+    patterns: [new RegExp(`^${ERROR_PREFIX}`, "m")],
     failure: { code: 1, advice: "Its result may be incomplete." },
   },
   conun: { what: "a warning from CONUN", patterns: [/^conun: warning: /m] },

@@ -1,9 +1,10 @@
 // A container ends with its command, but at home a process that the command did not wait for, such as `>(gzip >a.gz)`, finishes.
 // So a task waits for such processes while they compute, and a little longer. A process that remains after that fails the task.
+import { ERROR_PREFIX } from "../../runtimes/container-result.ts";
 
 const POLL_SECONDS = 0.02;
 const MAX_POLLS = { idle: 50, all: 3000 };
-const ERROR = "conun: error: the task left a process running, which was ended. Wait for it, or kill it before the end";
+const ERROR = `${ERROR_PREFIX}the task left a process running, which was ended. Wait for it, or kill it before the end`;
 
 /** For process 1. */
 export const AWAIT_IN_BASH: string = `is_computing() {

@@ -1,3 +1,4 @@
+import { ERROR_PREFIX } from "../../runtimes/container-result.ts";
 import { RESUME_VARIABLE } from "../containers/checkpoints/resume-variable.ts";
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
@@ -120,7 +121,7 @@ const NOTING = `def note_handled_signals():
 
         def __call__(self, number, frame):
             if os.getpid() == self.process:
-                os.write(2, b"conun: error: the task got signal %d\\n" % number)
+                os.write(2, b"${ERROR_PREFIX}the task got signal %d\\n" % number)
             return self.handler(number, frame)
 
     def plain(handler):
