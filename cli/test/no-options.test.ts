@@ -119,6 +119,13 @@ describe("work that is given no option", function () {
     expect(await text("ages", "0.out")).to.equal("0\n");
   });
 
+  it("a result that follows the clock's year is refused, unless failures are allowed", async () => {
+    const program = await file("days.js", `${READ} console.log(Math.floor((Date.now() - text) / 864e5));`);
+    const estimate = ["job", "map", program, "--lines", await file("since.txt", "631152000000\n"), "--dry-run"];
+    expect((await command(...estimate)).stderr).to.match(/Task 0 gives another result.*Pass the date as an argument/s);
+    expect((await command(...estimate, "--allow-failures")).stdout).to.contain("nothing was sent");
+  });
+
   it("a row that could be a total is refused, until an option says whether it is a task", async () => {
     const table = await file("fractions.csv", "fraction,lane\nnuclear,1\ncytoplasmic,2\ntotal,3\n");
     const estimate = async (...more) =>

@@ -4,7 +4,9 @@ import { fail } from "./fail.ts";
 import { peekRandom } from "./system.ts";
 import { sleptMilliseconds } from "./timers.ts";
 
-const MACHINE_START = Date.now();
+const readMachine = Date.now;
+/** Read by the task, not into the snapshot, so that a local trial can move the machine's clock. */
+let machineStart = 0;
 let shift: number | undefined;
 let [reads, readsBeforeSleep, lastSlept] = [0, 0, 0];
 
@@ -19,14 +21,15 @@ export function readClock(): number {
 /** The Unix time at which the task began, in milliseconds. It is no whole second, as most dates in data are. */
 export function startTime(): number {
   if (shift === undefined) {
+    machineStart = readMachine();
     const drawn = peekRandom();
     shift = (drawn % CLOCK.startSeconds) * 1000 + 1 + (drawn % 499);
   }
-  return MACHINE_START + shift;
+  return machineStart + shift;
 }
 
 /** Milliseconds since the engine started, which natively also takes a little longer in some runs than in others. */
 export const readUptime = (): number => readClock() + (startTime() % 1e8) / 1e7;
 
 export const readNanoseconds = (): bigint =>
-  BigInt(startTime() - MACHINE_START) * 1_000_000n + BigInt(Math.round(readClock() * 1e6));
+  BigInt(startTime() - machineStart) * 1_000_000n + BigInt(Math.round(readClock() * 1e6));

@@ -16,4 +16,5 @@ export {
 } from "./names/renaming.ts";
 export { CLOCK } from "./pack/clock.ts";
 export { DIFFERENCES, type DifferenceKind, differenceKind, differenceText } from "./pack/differences.ts";
+export { withClockStart, withMovableClock } from "./shim/movable-clock.ts";
 export { type Suspender, useSuspender } from "./suspender.ts";

@@ -54,6 +54,8 @@ export interface SharedProgram extends SharedData {
   readonly code: SharedCode;
   /** Compiles it in this thread; the code only once. */
   compile(): CompiledProgram;
+  /** @internal The same data with a variant of the code. */
+  withCode(code: SharedCode): SharedProgram;
 }
 
 /**

@@ -91,7 +91,7 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   /**
    * Whether a container job of more than 32 tasks is cancelled with `TRIAL_FAILED` if its first tasks all fail. `map` waits up to
    * a minute for them; after that, reading the job throws. True for `map`, false for `prepare`. Given as false, it also plans for
-   * long tasks, with a batch for each.
+   * long tasks, with a batch for each, and a WebAssembly program is not checked for use of today's date.
    */
   readonly trial?: boolean | undefined;
   /** @internal Plans as with `trial`, but lets the job go on even if its first tasks all fail. */

@@ -11,6 +11,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { failure } from "../errors/failure.ts";
 import type { NamedProgram } from "../requester/plan/program.ts";
+import { noteClockUse } from "./clockless.ts";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
 import { packPlaces } from "./places.ts";
@@ -111,29 +112,30 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
     precompiled: language === "python" ? precompiledOf(modules.keys()) : [],
     files: new Map([...(options.required?.files ?? []), ...modules, ...packages, ...withData(data)]),
   };
+  const named = (program: Uint8Array): NamedProgram => {
+    noteClockUse(program, source, script.files);
+    return { bytes: program, name };
+  };
   const { science = [], imports = [...packages.keys()].map((path) => `/${path}`) } =
     language === "python" ? pythonNeeds(source, modules, data.keys(), options.required) : {};
   const { science: scienceFiles, reuse = (_, pack) => pack() } = options;
   if (science.length > 0 && scienceFiles !== undefined) {
     const whole = { ...script, engine: "science", version: SCIENCE.wheel.sha256, imports } as const;
     const pack = async (): Promise<Uint8Array> => snapshotScript({ ...whole, ...(await scienceFiles()) }, preparer);
-    return { bytes: await reuse(whole, pack), name };
+    return named(await reuse(whole, pack));
   }
   const needs312 = language === "python" && needsPython312(source, modules, data.keys(), options.required);
   const module = (needs312 && options.python312) || (() => options.engine(language));
   if (snapshot && language !== "ruby") {
     try {
       const whole = { ...script, engine: language, version: ENGINES[language].sha256, imports, needs312 };
-      return { bytes: await reuse(whole, () => snapshotScript({ ...whole, module }, preparer)), name };
+      return named(await reuse(whole, () => snapshotScript({ ...whole, module }, preparer)));
     } catch (error) {
       // A browser's stack may not suffice for the imports; a worker's does.
       if (!(error instanceof HostFailure) || error.code !== "host-stack") throw error;
     }
   }
-  return {
-    bytes: scriptProgram({ ...script, language, engine: await module(), packed: { files: script.files } }),
-    name,
-  };
+  return named(scriptProgram({ ...script, language, engine: await module(), packed: { files: script.files } }));
 }
 
 /** A script as its engine reads it: UTF-8, in one piece. Python knows other encodings itself. */

@@ -4,7 +4,7 @@ import { idOfRoot } from "../formats/program.ts";
 import { codeRoot, imageRootOf } from "../machine/image.ts";
 import type { Layout } from "../machine/lower/layout.ts";
 import { entriesOf, layoutOf, lower, stateOf } from "../machine/lower/lower.ts";
-import { orRefused, type PinnedProgram, pinWithoutId } from "../pin.ts";
+import { orRefused, type PinnedProgram, pinWithoutId, type SharedProgram } from "../pin.ts";
 import { remembering } from "../remember.ts";
 import type { SharedCode } from "../run/forms.ts";
 import { isResumable } from "../suspend/marker.ts";
@@ -169,7 +169,7 @@ export async function pinWithCode(
   return assembledOnDemand({ id, info: describe(source) }, code, data, initial);
 }
 
-const compiledCodeOf = remembering((code: PinnedCode) => compileCode(code));
+const compiledCodeOf = remembering((code: SharedCode) => compileCode(code));
 
 function assembledOnDemand(
   { id, info }: Pick<PinnedProgram, "id" | "info">,
@@ -178,11 +178,14 @@ function assembledOnDemand(
   initial: Initial,
 ): PinnedProgram {
   const pages = initial.memories[0]?.min ?? 0;
+  const withCode = (own: SharedCode): SharedProgram => {
+    return { code: own, data, pages, withCode, compile: () => compileData(id, { data, pages })(compiledCodeOf(own)) };
+  };
   let module: Uint8Array | undefined;
   return {
     id,
     info,
-    shared: { code, data, pages, compile: () => compileData(id, { data, pages })(compiledCodeOf(code)) },
+    shared: withCode(code),
     get module(): Uint8Array {
       module ??= assemble(code, initial);
       return module;

@@ -27,7 +27,13 @@ export function rowFormOf(
     firstRows: (rows, most) => firstRows({ ...table, rows }, most),
     withStdin: (row, change) => change(row),
     run: async (row, brief) => {
-      const options = { limits: { ...limits, ...brief }, seed, checkpoints: false, repost: false } as const;
+      const options = {
+        limits: { ...limits, ...brief },
+        seed,
+        checkpoints: false,
+        repost: false,
+        trial: false,
+      } as const;
       return (await conun.estimate(program, [row], options)).measured?.results?.[0];
     },
   });

@@ -114,7 +114,7 @@ export function addJobOptions(command: Command): Command {
   const names = FIELD_NAMES.filter((name) => name !== "seed" && ![...COMPARISON, ...UPLOAD].includes(name));
   return addFlags(command, names).option(
     "--allow-failures",
-    "go on even if all tasks of the local trial (with --yes), or a container job's first tasks, fail",
+    "go on even if all tasks of the local trial (with --yes), or a container job's first tasks, fail; skips the check for use of today's date",
   );
 }
 

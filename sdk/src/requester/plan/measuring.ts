@@ -23,7 +23,7 @@ const PROGRESS_MS = 1_000;
 /** What a slice counts as at least, however coarse the clock is. */
 const LEAST_SECONDS = 0.01;
 /** The steps that a snapshot saves each task of the Python client. Uneven maps rely on the step limit that they lead to. */
-const PYTHON_CLIENT = { script: "conun_map.py", allowance: 30_000_000n } as const;
+export const PYTHON_CLIENT = { script: "conun_map.py", allowance: 30_000_000n } as const;
 
 export interface Ended extends TaskResult {
   readonly seconds: number;

@@ -50,7 +50,7 @@ export async function findRowForm(
     withStdin: (row, change) => ({ ...taskOf(row), stdin: change(String(taskOf(row).stdin)) }),
     run: async (row, brief, form) => {
       const measuring = { limits: { ...limits, ...brief }, onMeasuring: showMeasuring(context), signal };
-      const { measured } = await conun.estimate(program, [row], measuring);
+      const { measured } = await conun.estimate(program, [row], { ...measuring, trial: false });
       const words = describeFailures(measured);
       if (words !== undefined && form !== undefined && !failed.has(words)) failed.set(words, form);
       return measured?.results?.[0];

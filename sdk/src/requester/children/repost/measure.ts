@@ -38,7 +38,7 @@ export async function thatEnd(
   while (tasks.length > 0 && cut.tasks.length - tasks.length < MOST_ENDLESS) {
     let endless: unknown;
     try {
-      const estimate = await conun.estimate(program, inputs, options);
+      const estimate = await conun.estimate(program, inputs, { ...options, trial: false });
       if (estimate.measured?.cut === false) return { program, tasks, inputs, estimate };
       endless = estimate.measured?.failures?.find(({ trap }) => trap === "outOfSteps")?.task;
     } catch (error) {
