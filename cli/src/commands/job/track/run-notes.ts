@@ -58,16 +58,19 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "challenged": {
         const { results, refuted } = event;
         if (refuted < results.length) once(`warning: a wrong result of ${workersText(results)} could not be refuted`);
-        const reward = words.isLab ? "" : ` Claim your reward with: ${COMMAND} dispute reward ${results[0]?.jobId}`;
+        const reward = words.isLab
+          ? ""
+          : ` When the reward is due, claim it with: ${COMMAND} dispute reward ${results[0]?.jobId}`;
         if (refuted > 0) once(`Refuted ${workersText(results)}.${reward}`);
         return;
       }
       case "dispute": {
         const { progress } = event;
         const isMove = progress.stage === "playing" && ["game", "over"].includes(progress.event.type);
-        return isMove && !verbose
-          ? undefined
-          : tellChallenge({ ...context, out: { ...out, note: (line) => once(line) } }, progress);
+        if (isMove && !verbose) return;
+        // Many disputes wait for the same reason, such as an account without funds.
+        const rest = progress.stage === "playing" && progress.event.type === "rest" ? progress.event.rest : undefined;
+        return tellChallenge({ ...context, out: { ...out, note: (line) => once(line, [rest ?? line]) } }, progress);
       }
       case "waiting":
         return once(`warning: ${event.reason}`);
