@@ -20,11 +20,14 @@ describe("a job with a confidence", function () {
   let market: Market;
   let ada: WorkerProcess;
   const path = (...parts) => join(market.folder, ...parts);
+  const startIn = (data: string, argv) => {
+    const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path(data) };
+    return start("cli/src/main.ts", argv, { name: "conun", folder: market.folder, env });
+  };
   const commandIn =
     (data: string) =>
     async (...argv) => {
-      const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path(data) };
-      const program = start("cli/src/main.ts", argv, { name: "conun", folder: market.folder, env });
+      const program = startIn(data, argv);
       return { code: Number(await program.ended), stdout: program.out, stderr: program.log };
     };
   const command = commandIn("data");
@@ -123,9 +126,10 @@ describe("a job with a confidence", function () {
     const files = (out) =>
       Promise.all(limits.map((_, task) => readFile(path(out, `${`${task}`.padStart(2, "0")}.out`), "utf8")));
 
+    let mallory: WorkerProcess;
     before(async () => {
       await ada.stop();
-      await market.staff({ name: "mallory", proofs: STAKE, fault: "forges-a-tenth" });
+      [mallory] = await market.staff({ name: "mallory", proofs: STAKE, fault: "forges-a-tenth" });
     });
 
     it("ends entirely right if it is fetched after its results are final", async () => {
@@ -143,6 +147,20 @@ describe("a job with a confidence", function () {
       // The forger never answers.
       expect(stderr.match(/^All results are checked\. .* does not answer loses at \d/gm), stderr).to.have.length(1);
       expect(await files("waiting")).to.deep.equal(primes);
+    });
+
+    it("tells a program that reads its stream when only a dispute is left", async () => {
+      await mallory.stop();
+      await market.staff({ name: "trudy", proofs: STAKE, fault: "forges-a-tenth" });
+      const argv = ["job", "map", PRIMES, "--lines", await lines(...limits), "--yes", "--early", "--stream"];
+      const program = startIn("data", argv);
+      program.openInput();
+      expect(await program.ended, program.log).to.equal(0);
+      const events = program.out.trim().split("\n");
+      const before = events.slice(0, events.findIndex((line) => line.includes('"disputing":true')) + 1);
+      const results = before.map((line) => JSON.parse(line)).filter(({ event }) => event === "result");
+      const printed = results.sort((a, b) => a.index - b.index).map(({ stdoutBase64 }) => atob(stdoutBase64));
+      expect(printed).to.deep.equal(primes);
     });
   });
 });

@@ -278,6 +278,25 @@ class Corrections(unittest.TestCase):
                 next(loop)
         self.assertEqual(results.replaced, {0: 1, 1: 2})
 
+    def test_a_loop_ends_while_a_thread_that_outlives_the_script_waits_for_a_dispute(self):
+        first, second = (output for _, output in outputs_of(Parcel(float, [(1,), (2,)])))
+        disputing = {"event": "progress", "text": "disputing", "complete": True, "disputing": True}
+        events = [{"event": "posted", "jobId": "0x1"}, result_event(0, first), result_event(1, second), disputing]
+        decided = threading.Event()
+        self.addCleanup(decided.set)
+
+        class Disputing(EndedCommand):
+            is_over = property(lambda _: decided.is_set())
+            cancel = mock.Mock()
+
+        before = set(threading.enumerate())
+        with mock.patch("conun.run.Command", lambda _: Disputing(events)):
+            self.assertEqual(list(conun.map(float, [1, 2], progress=False, trial=False)), [1, 2])
+        [waiting] = (one for one in set(threading.enumerate()) - before if not one.daemon)
+        decided.set()
+        waiting.join()
+        Disputing.cancel.assert_not_called()
+
     def test_an_executor_that_has_given_a_forged_result_does_not_end_as_a_success(self):
         forged, first, second = (output for _, output in outputs_of(Parcel(float, [(9,), (1,), (2,)])))
         events = [{"event": "posted", "jobId": "0x1"}, result_event(0, forged)]

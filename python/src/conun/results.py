@@ -128,7 +128,7 @@ class Results(Generic[Result]):
                     else:
                         yield self._shape(*result)
             finally:
-                for _ in self._run.ending(command):
+                for _ in self._run.ending(command, leaves_disputes=True):
                     command.wait()
 
     def __aiter__(self) -> AsyncGenerator[Result, None]:
@@ -146,5 +146,5 @@ class Results(Generic[Result]):
                     else:
                         yield self._shape(*result)
             finally:
-                for _ in self._run.ending(command):
+                for _ in self._run.ending(command, leaves_disputes=True):
                     await asyncio.to_thread(command.wait)

@@ -4,6 +4,7 @@ import base64
 import collections
 import dataclasses
 import sys
+import threading
 import warnings
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -85,6 +86,8 @@ class Run:
         self._is_stopped = False
         # Whether all results are checked, and the command only closes the job.
         self._is_complete = False
+        # Whether it then also stays for a dispute, which a silent worker may prolong for hours.
+        self._is_disputing = False
         # Whether a trusted lab's rules apply, under which no result waits for checks or for the chain.
         self._is_trusted = False
         # Whether the command takes further tasks.
@@ -255,21 +258,37 @@ class Run:
         remedy = f'`results.replaced` has the right values by index, and conun.attach("{self.job}") gives all of them'
         return ResultReplaced(f"The loop has given results that a later check found wrong: {remedy}.")
 
-    def ending(self, command: Command) -> Iterator[None]:
-        """Cancels what still runs; the command does that also where nobody waits for it."""
+    def ending(self, command: Command, leaves_disputes: bool = False) -> Iterator[None]:
+        """Cancels what still runs; the command does that also where nobody waits for it.
+
+        leaves_disputes: to a thread, for which the interpreter waits at its exit.
+        """
         self.stop()
         if sys.is_finalizing():
             return
         try:
             self._display.resume(self._progress)
-            while not command.is_over:
-                yield None
-                self._hear(command)
-            if self._error and self._error.code not in ("INTERRUPTED", "DETACHED"):
-                self._display.note(f"warning: {self._error}")
+            if leaves_disputes and self._is_disputing:
+                threading.Thread(target=self._await_disputes, args=[command], daemon=False).start()
+            else:
+                yield from self._until_exit(command)
             self._display.show(self._progress, len(self._arrivals))
         finally:
             self._display.end(self._progress)
+
+    def _until_exit(self, command: Command) -> Iterator[None]:
+        while not command.is_over:
+            yield None
+            self._hear(command)
+        if self._error and self._error.code not in ("INTERRUPTED", "DETACHED"):
+            self._display.note(f"warning: {self._error}")
+
+    def _await_disputes(self, command: Command) -> None:
+        known = dict(self.replaced)
+        for _ in self._until_exit(command):
+            command.wait()
+        if self.replaced.keys() - known.keys():
+            raise self._replacement()
 
     def _advance(self, command: Command) -> None:
         """Takes the command's events, and compares the two trials as soon as that is possible."""
@@ -375,6 +394,7 @@ class Run:
                     self._expect_no_result(index)
                 case {"event": "progress", "text": text}:
                     self._is_complete |= event.get("complete", False)
+                    self._is_disputing |= event.get("disputing", False)
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
                 case {"event": "done", "evidence": _} if self.cost:

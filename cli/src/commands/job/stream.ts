@@ -174,13 +174,18 @@ export async function tellResults(
     if (isDisputed && result.doubt === "unverified") return;
     await tellResult(context, result, saveIn);
   };
+  const hasToldAll = (): boolean => !isDisputed && !hasReposted && told.size >= job.spec.taskCount;
   // Without fraud proofs, no result changes while the job closes.
   const complete = async (): Promise<void> => {
-    if (isDisputed || hasReposted || told.size < job.spec.taskCount) return;
+    if (!hasToldAll()) return;
     const { kind } = await job.guarantee({ signal: context.signal });
     if (kind === "pool") await tell(context, { event: "progress", text: "closing the job", complete: true });
   };
-  const sink = { write, complete, waits: true, streams: true, onDisputed };
+  // A silent forger must not keep the reader from its checked results.
+  const awaitsDisputes = (): void => {
+    if (hasToldAll()) void tell(context, { event: "progress", text: "disputing", complete: true, disputing: true });
+  };
+  const sink = { write, complete, awaitsDisputes, waits: true, streams: true, onDisputed };
   const bar = progressEvents(context);
   let hasReposted = false;
   const onRepost = (repost: Repost): void => {

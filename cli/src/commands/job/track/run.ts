@@ -40,6 +40,8 @@ export interface ResultSink extends Pick<CheckOptions, "earlierRoot"> {
   indexOf?(task: number): number | undefined;
   /** Every task has a checked result; challenge windows may still run. */
   complete?(): Promise<void>;
+  /** After `complete`: the command stays for a dispute that waits for a worker, which may take hours. */
+  awaitsDisputes?(): void;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
   /** Whether it downloads large outputs itself. */
@@ -109,6 +111,8 @@ export async function showRun(
     if (text === undefined) return;
     owesDisputeNote = false;
     screen.note(text);
+    // In a long run, a dispute decides how a task goes on.
+    if (!isLong) sink.awaitsDisputes?.();
   };
 
   const onEvent = (event: RunEvent): unknown => {
@@ -180,7 +184,8 @@ export async function showRun(
 
   const { signal } = context;
   // Reading the results reports a failure of this.
-  if ((await job.longRun({ signal }).catch(() => undefined)) !== undefined) screen.expectSegments(job);
+  const isLong = (await job.longRun({ signal }).catch(() => undefined)) !== undefined;
+  if (isLong) screen.expectSegments(job);
   try {
     const summary = await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
     if (sink.showsLogged !== true) {
