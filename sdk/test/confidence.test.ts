@@ -310,6 +310,13 @@ describe("spot checks beside audits", () => {
     expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(210).sort());
   });
 
+  it("check a batch whose audit lapses while the job runs, and so leave no such check for its end", async () => {
+    await start({ tasks: 900, auditShare: 0.19 });
+    const lapsed = range(900).find((batch) => batch > 300 && job.isDrawn(batch));
+    await play({ reveals: (both, batch) => (batch === lapsed ? [] : both) });
+    expect(job.runs.find(({ task }) => task === lapsed).to).to.be.below(job.revealedAt.get(lapsed) + 60);
+  });
+
   it("check a batch whose auditor never reveals", async () => {
     await start({ tasks: 180, auditShare: 1 });
     const forge = (result, task) => (task === 177 ? forged(result) : result);

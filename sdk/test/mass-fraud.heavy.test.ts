@@ -11,7 +11,7 @@ const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import
 const BATCHES = 500;
 const LIMITS = Array.from({ length: 2 * BATCHES }, (_, task) => 10 + task);
 /** With two threads, one task of each batch takes longer than the challenge window. */
-const TASK_MS = 160;
+const TASK_MS = 320;
 const OUTAGE_MS = 8_000;
 
 function primesUpTo(limit: number): number {
@@ -48,7 +48,7 @@ describe("a worker that forges 500 batches on a private network", function () {
     // With so large a bond, the market draws no audit, which would need a second worker.
     const job = await conun.map(PROGRAM, LIMITS.map(String), { batchSize: 2, auditRate: 0, bond: con("1000") });
     const { spec } = job;
-    expect(spec).to.include({ version: 2, challengeWindow: 30 });
+    expect(spec).to.include({ version: 2, challengeWindow: 60 });
     const batches = Array.from({ length: BATCHES }, (_, batch) => BigInt(batch));
     await forger.forge({ jobId: job.id, spec, hint: job.hint }, batches);
     await anvil.request("anvil_mine", "0x4", "0x0"); // audits are drawn from a later block

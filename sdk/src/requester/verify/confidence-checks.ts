@@ -118,8 +118,7 @@ export class ConfidenceChecks {
       if (entry?.agreement === "expected") entry.relying.push(drawn);
       else if (entry?.agreement !== "reached") this.#check(drawn);
     }
-    if (part < 1) return;
-    for (const arrival of this.#lapses.draw(1, (owner) => this.#sparedLapses(owner))) this.#checkOne(arrival);
+    for (const arrival of this.#lapses.draw(part, (owner) => this.#sparedLapses(owner))) this.#checkOne(arrival);
   }
 
   /** Whether all checks have ended that a reader needs before it may rely on an arrival. Most concern other arrivals. */
