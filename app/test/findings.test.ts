@@ -2,6 +2,7 @@ import type { Batch } from "@conun/sdk/history";
 import { expect } from "chai";
 import { caveatsOf } from "../src/core/caveats.ts";
 import {
+  completedLies,
   countWrong,
   fatesOf,
   type Lie,
@@ -25,6 +26,13 @@ describe("lies that a browser has found in a job", () => {
     const all = withLies(withLies([], [lie(0, 0, 1)]), [lie(0, 0, 1), lie(1, 3)]);
     expect(all).to.deep.equal([lie(0, 0, 1), lie(1, 3)]);
     expect(countWrong([...all, { ...lie(1, 3), slot: 1 }])).to.equal(3);
+  });
+
+  it("count every wrong task of their batch, and not only the first that was found", () => {
+    const corrected = new Map([9, 10, 14, 17].map((task) => [task, {} as never]));
+    const lies = completedLies({ batchSize: 8 }, { ...NO_FINDINGS, lies: [lie(1, 10)], corrected });
+    expect(lies).to.deep.equal([lie(1, 10, 9, 14)]);
+    expect(countWrong(lies)).to.equal(3);
   });
 
   it("wait, were paid for, or are gone, whatever others did with their batch afterwards", () => {

@@ -72,6 +72,12 @@ export const withLies = (known: readonly Lie[], found: readonly Lie[]): readonly
     .map(({ batch, slot, turn, owner, root, tasks }) => ({ batch, slot, turn, owner, root, tasks })),
 ];
 
+/** The lies with all their known wrong tasks. A check names only the first, and finds the others as it recomputes the batch. */
+export function completedLies({ batchSize }: Pick<JobView, "batchSize">, { lies, corrected }: Findings): Lie[] {
+  const byBatch = Map.groupBy(corrected.keys(), (task) => BigInt(Math.floor(task / batchSize)));
+  return lies.map((lie) => ({ ...lie, tasks: [...new Set([...lie.tasks, ...(byBatch.get(lie.batch) ?? [])])] }));
+}
+
 /** Lies by what has become of them: they wait for their window, were paid for, or count no more. */
 export type Fates = Readonly<Record<"open" | "paid" | "gone", readonly Lie[]>>;
 

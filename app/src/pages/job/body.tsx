@@ -2,7 +2,7 @@ import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { go, place } from "../../browser/place.ts";
-import { failedOf, fatesOf, isChecked } from "../../core/findings.ts";
+import { completedLies, failedOf, fatesOf, isChecked } from "../../core/findings.ts";
 import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
 import { suspectsOf } from "../../core/suspects.ts";
@@ -64,7 +64,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const canRead = guarantee?.isPrivate === false;
   const checks = useChecks(job, canRecompute);
   const { findings } = checks;
-  const fates = fatesOf(job, findings.lies);
+  const fates = fatesOf(job, completedLies(job, findings));
   const standing = [...fates.open, ...fates.paid];
   const matched = matches.value.get(job.id);
   const suspects = useMemo(() => suspectsOf(job, states, findings, matched), [job, states, findings, matched]);
