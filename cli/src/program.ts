@@ -387,7 +387,8 @@ export function createProgram(
   addExamples(program, EXAMPLES, OVERVIEW);
 
   for (const command of everyCommand(program)) {
-    if (command.options.some(({ long }) => long === "--arg")) command.configureOutput({ outputError: hintingAtArg });
+    if (!hasOption(command, "--arg")) continue;
+    command.configureOutput({ outputError: (error, write) => write(`${error}${unknownOptionHint(command, error)}`) });
   }
   return program;
 }
@@ -395,13 +396,15 @@ export function createProgram(
 const addPosting = (command: Command): Command => addJobOptions(addSourceOptions(command));
 const addFollowing = (command: Command): Command => addCompareOptions(addWaitingOptions(command));
 
-function hintingAtArg(error: string, write: (text: string) => void): void {
+const hasOption = (command: Command, flag: string): boolean => command.options.some(({ long }) => long === flag);
+
+function unknownOptionHint(command: Command, error: string): string {
   const [, option] = /unknown option '(.*)'/.exec(error) ?? [];
-  write(
-    option
-      ? `${error}To pass it to the program, write --arg=${option}, and another --arg for its value.\nWith --env or --image, put -- before the command.\n`
-      : error,
-  );
+  if (option === undefined) return "";
+  const map = command.parent?.commands.find((sibling) => sibling.name() === "map");
+  const other =
+    map && hasOption(map, option) ? `\`job map\` has this option, but \`job ${command.name()}\` does not.\n` : "";
+  return `${other}To pass it to the program, write --arg=${option}, and another --arg for its value.\nWith --env or --image, put -- before the command.\n`;
 }
 
 function addInputs(command: Command): Command {

@@ -27,6 +27,7 @@ describe("arguments and exit codes", () => {
   for (const [what, argv, message] of [
     ["an unknown command", ["nonsense"], /unknown command/],
     ["an unknown option", ["validate", PRIMES, "--nonsense"], /unknown option.*--arg=--nonsense/s],
+    ["an option of another command", ["job", "estimate", PRIMES, "--check", "1"], /`job map` has this option, but/],
     ["a missing argument", ["validate"], /missing required argument/],
     ["a group without its verb", ["job"], /Usage/],
     ["too many arguments", ["validate", PRIMES, PRIMES], /too many arguments/],
