@@ -17,7 +17,7 @@ export const isRecomputable = ({ isProvable, isInPool }: Origin): boolean => isP
  */
 export const PAINTERS = {
   picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
-  script: "0xcbe9ef039d046a0f59481d20f441ed46df67dac854af56b7184f05d35dbaa1f6",
+  script: "0x52798423a5157892621d1264c6494a15e11909b8d37d124087c01c77bf929835",
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
