@@ -76,4 +76,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     what: /^@conun\/(sdk\/history: Question|network-node: MembersView) .*'(SubgraphSource|Rpc)' is missing [^\n]*: #\w+(, #\w+)*$/s,
     reason: "Only the library constructs these classes, and a record leaves out their private fields.",
   },
+  {
+    what: /^@conun\/sdk\/history: JobRow \(handed over\): Property 'tasks' is missing/,
+    reason: "Only the library's queries make these rows, and no function takes one.",
+  },
+  {
+    what: /^@conun\/vm: PinnedProgram \(handed over\): .*Property 'withCode' is missing/s,
+    reason: "Only `pin` makes a shared program, and the published types leave this member out.",
+  },
 ];
