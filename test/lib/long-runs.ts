@@ -38,8 +38,13 @@ let value = 0;
 /** An input that takes about so many segments. No two tasks share checkpoints. */
 export const inputOf = (segments: number): Uint8Array => mixerInput(Math.ceil(segments * TURNS), ++value);
 
-/** In the shape that the plan gives to long tasks. Workers that are driven by hand bring no receipts. */
-export const LONG = { ...JOB, keeper: false, limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES } };
+/** In the shape that the plan gives to long tasks, which buy no audits for a confidence. Workers that are driven by hand bring no receipts. */
+export const LONG = {
+  ...JOB,
+  keeper: false,
+  checkedBy: "requester",
+  limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES },
+} as const;
 
 type Computed = Awaited<ReturnType<ReturnType<typeof localRun>>>;
 
