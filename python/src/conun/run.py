@@ -81,6 +81,8 @@ class Run:
         self._tried: dict[int, Answer] | None = None
         # If the job is posted before that trial ends: the results that the comparison still needs.
         self._awaited: set[int] | None = None
+        # How many results have been compared while others were awaited.
+        self._compared = 0
         self._command: Command | None = None
         self._error: ConunError | None = None
         self._is_stopped = False
@@ -299,7 +301,8 @@ class Run:
         if self._awaited:
             # A task may take hours, and there is nothing to compare it with if the local call did not end.
             self._awaited &= set() if command.is_over else trial.reports.keys()
-        if self._awaited or (self._repetition and not self._repetition.is_over) or self._is_stopped:
+        is_repeating = self._repetition and not self._repetition.is_over
+        if (self._awaited and self._compared == len(tried)) or is_repeating or self._is_stopped:
             return
         try:
             self._review(trial, tried)
@@ -309,12 +312,18 @@ class Run:
             assert isinstance(self._work, Parcel)
             self._repetition = Trial(self._work, self._choices.trial_seconds, command.wake, rounds_up=True)
             return
+        self._compared = len(tried)
+        if self._awaited:
+            return
         self._tried = None
         if self._awaited is None:
             command.post()
 
     def _review(self, trial: Trial, tried: dict[int, Answer]) -> None:
-        """Raises a certain difference, which keeps the job from being posted, or cancels it. Warns of any other."""
+        """Raises a certain difference, which keeps the job from being posted, or cancels it.
+
+        Warns of any other, once no result is awaited.
+        """
         assert isinstance(self._work, Parcel)
         obstacle = None if 0 in trial.reports else trial.obstacle
         if 0 not in tried and not obstacle:
@@ -329,6 +338,8 @@ class Run:
                 if difference.is_certain:
                     raise ResultDiffers(difference.text)
                 differences.append(difference.text)
+        if self._awaited:
+            return
         if differences:
             self._display.make_room()
             self._caller.warn(differences[0])
