@@ -90,8 +90,8 @@ describe("the token's economy, by somebody with a wallet", function () {
 
   it("gives CON to research", async () => {
     await page.goto(`${stage.url}#/economy/research`);
-    await page.getByLabel("Amount (CON)").fill("12,5");
-    await page.getByText("Please type an amount above zero, like 1.5.").waitFor();
+    await page.getByLabel("Amount (CON)").fill("12,500");
+    await page.getByText("This comma could separate thousands or decimals.").waitFor();
     await page.getByLabel("Amount (CON)").fill("12.5001");
     await page.getByRole("button", { name: "Donate to all" }).click();
     // The confirmation has every digit; the fund's balance is rounded.
