@@ -13,7 +13,7 @@ packages:
   - app
 
 # Engines are checked against this version, so that optional platform packages install on an older host Node.
-nodeVersion: 24.21.0
+nodeVersion: 26.15.1
 # Every script installs first what is missing.
 verifyDepsBeforeRun: install
 saveExact: true

@@ -34,7 +34,7 @@ export async function bundleOf(entry: string, file: string, more: BuildOptions =
     bundle: true,
     platform: "node",
     format: "cjs",
-    target: "node24",
+    target: "node26",
     conditions: ["conun-source", "import"],
     alias: {
       "pg-pool": requiredBy("pg-pool", requiredBy("pg", at("worker-node/package.json"))),

@@ -4,7 +4,7 @@ import { existsSync, realpathSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
-import { at, ROOT } from "../lib/workspace.ts";
+import { ROOT } from "../lib/workspace.ts";
 import { licencesOf } from "../release/licences.ts";
 import { dependenciesOf, manifestOf, packageOf } from "./dependencies.ts";
 
@@ -67,7 +67,6 @@ export function vendorOf(folder: string): { readonly plugin: Plugin; write(): Pr
           // Only an ES module tells the names that it exports.
           mainFields: [...(isNode ? [] : ["browser"]), "module", "main"],
           banner: isNode ? { js: REQUIRE } : {},
-          inject: [at("scripts/lib/with-resolvers.mjs")],
           plugins: [sharing(folder)],
           legalComments: "none",
           logLevel: "error",

@@ -36,7 +36,6 @@ export function library(
     silent: true,
     // `node:sqlite` exists under no other name.
     removeNodeProtocol: false,
-    inject: ["../scripts/lib/with-resolvers.mjs"],
     esbuildPlugins: [vendor.plugin],
     ...extra,
     onSuccess: async () => {

@@ -20,7 +20,7 @@ describe("guard", () => {
     expect(guardUnder(process.version)).to.include({ status: 0, stdout: "", stderr: "" });
   });
 
-  for (const version of ["v20.20.2", "v24.21.1", "v24.2.1", "v26.0.0"]) {
+  for (const version of ["v20.20.2", "v26.15.2", "v26.1.1", "v28.0.0"]) {
     it(`stops Node ${version}, names both versions and says what to do`, () => {
       const { status, stdout, stderr } = guardUnder(version);
       expect(status).to.equal(1);

@@ -37,7 +37,7 @@ describe("the default runtime in Node", function () {
     expect(await other).to.include({ name: "AbortError" });
   });
 
-  it("runs a snapshot's preparation in this thread where no sandboxed process starts, as on Node 20", async () => {
+  it("runs a snapshot's preparation in this thread where no sandboxed process starts", async () => {
     const { execPath } = process;
     const { region } = task(1000);
     process.execPath = "/bin/false";

@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
-import type { DatabaseSync, StatementSync } from "node:sqlite";
+import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
 import { HoldTable } from "./files/hold-table.ts";
 import { JobBook } from "./job-book.ts";
@@ -20,20 +20,13 @@ const RELEASED = `
  * Opens the database of a storage node, created or brought up to date if need be.
  *
  * @param path File; ":memory:" for none.
- * @throws StorageError `STORAGE_BAD_INPUT` if another process has it open, or a newer version wrote it, or this Node
- * has no SQLite.
+ * @throws StorageError `STORAGE_BAD_INPUT` if another process has it open, or a newer version wrote it.
  */
 export function openDatabase(path: string, schema: readonly string[] = SCHEMA): DatabaseSync {
-  // Asked for when it is needed, so that older versions of Node can load the readers and adapters beside it.
-  const sqlite = process.getBuiltinModule("node:sqlite");
-  if (sqlite === undefined) {
-    const message = `A storage service does not run on Node ${process.versions.node}.`;
-    throw storageError("STORAGE_BAD_INPUT", message, undefined, "Run it on Node 24.21 or newer.");
-  }
   if (path !== ":memory:") mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   let db: DatabaseSync | undefined;
   try {
-    db = new sqlite.DatabaseSync(path);
+    db = new DatabaseSync(path);
     // Exclusive: one process owns a data folder. WAL: a killed process loses nothing that it had confirmed.
     db.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN EXCLUSIVE");
     const version = Number(db.prepare("PRAGMA user_version").get()?.user_version);

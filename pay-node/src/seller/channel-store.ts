@@ -1,15 +1,23 @@
 import type { DatabaseSync } from "node:sqlite";
-import type { Channel, ChannelStorage, ChannelUpdateResult } from "@x402/evm/batch-settlement/server";
+import {
+  type Channel,
+  type ChannelLockStorage,
+  type ChannelStorage,
+  type ChannelUpdateResult,
+  InMemoryChannelStorage,
+} from "@x402/evm/batch-settlement/server";
 import { atomically } from "./database.ts";
 
 /** x402's records of channels, in the seller's books. */
 export class ChannelStore implements ChannelStorage {
+  /** Which channels have a request in progress. Requests end with this process, so the locks are not stored. */
+  readonly locks: ChannelLockStorage = new InMemoryChannelStorage();
   readonly #database: DatabaseSync;
   readonly #withCharge = new Map<string, () => void>();
 
   constructor(database: DatabaseSync) {
     this.#database = database;
-    // The requests of an earlier process ended with it, and the chain went on.
+    // The chain has gone on since the last process. Records up to version 0.3.0 may also name a request that ended with it.
     database.exec("UPDATE channel SET record = json_remove(record, '$.pendingRequest', '$.onchainSyncedAt')");
   }
 

@@ -99,14 +99,14 @@ export class Claims {
       const [balance, claimed] = contract.codec.decodeFunctionResult(views[0], answers[2 * i]).map(String);
       const [, since] = contract.codec.decodeFunctionResult(views[1], answers[2 * i + 1]);
       const found = { balance: String(balance), totalClaimed: String(claimed), withdrawRequestedAt: Number(since) };
+      const isIdle = !(await this.#desk.channels.locks.isHeld(channelId));
       const { channel } = await this.#desk.channels.updateChannel(channelId, (now) => {
         // A deposit or a refund has come meanwhile, and knows better.
         if (now === undefined || now.balance !== known) return now;
-        const isVoid = balance === "0" && now.chargedCumulativeAmount === "0" && now.pendingRequest === undefined;
+        const isVoid = balance === "0" && now.chargedCumulativeAmount === "0" && isIdle;
         if (isVoid) return undefined;
         const isSame = Object.entries(found).every(([name, value]) => now[name as keyof Channel] === value);
-        const isUsedUp =
-          balance === claimed && claimed === now.chargedCumulativeAmount && now.pendingRequest === undefined;
+        const isUsedUp = balance === claimed && claimed === now.chargedCumulativeAmount && isIdle;
         // Only at a later look than the one that saw the claim, which a reorganisation may still undo.
         if (isSame && isUsedUp && now.lastRequestTimestamp < Date.now() - IDLE_MS) return undefined;
         // With that time x402 asks the chain itself before it takes the next voucher.

@@ -55,7 +55,12 @@ export async function openDesk(
   const network = networkOf(client);
   const channels = new ChannelStore(books.database);
   const facilitator = facilitatorOf(client);
-  const ofChannels = { storage: channels, receiverAuthorizerSigner, withdrawDelay: WITHDRAW_DELAY };
+  const ofChannels = {
+    storage: channels,
+    lockStorage: channels.locks,
+    receiverAuthorizerSigner,
+    withdrawDelay: WITHDRAW_DELAY,
+  };
   const server = new x402ResourceServer(facilitator)
     .register(network, new BatchSettlementEvmScheme(address, ofChannels))
     .register(network, new AuthCaptureEvmScheme({ storage: NOT_KEPT, receiverAuthorizerSigner }))

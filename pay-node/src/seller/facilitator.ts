@@ -3,9 +3,11 @@ import { type Client, chainError, failure, type Hex, silenceOf, type TxReceipt }
 import { x402Facilitator } from "@x402/core/facilitator";
 import type { FacilitatorClient } from "@x402/core/server";
 import type { SupportedResponse } from "@x402/core/types";
-import type { FacilitatorEvmSigner } from "@x402/evm";
 import { AuthCaptureEvmScheme } from "@x402/evm/auth-capture/facilitator";
-import { BatchSettlementEvmScheme } from "@x402/evm/batch-settlement/facilitator";
+import {
+  BatchSettlementEvmScheme,
+  type BatchSettlementFacilitatorEvmSigner,
+} from "@x402/evm/batch-settlement/facilitator";
 import { ExactEvmScheme } from "@x402/evm/exact/facilitator";
 import type { Log } from "viem";
 import { gasLimitOf, isRevert, MAX_GAS, TooMuchGas } from "../gas-limit.ts";
@@ -50,7 +52,7 @@ export function facilitatorOf(client: Client): FacilitatorClient {
   };
 }
 
-function facilitatorSigner(client: Client): FacilitatorEvmSigner {
+function facilitatorSigner(client: Client): BatchSettlementFacilitatorEvmSigner {
   const { address, readContract } = x402Signer(client, MAX_GAS);
   const errand = (): Errand => errands.getStore() ?? {};
   /** The schemes hand messages on to the payer, and those of a node may hold its address with a key. */

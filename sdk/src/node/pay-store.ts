@@ -1,6 +1,6 @@
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { dirname } from "node:path";
-import type { DatabaseSync } from "node:sqlite";
+import { DatabaseSync } from "node:sqlite";
 import { payError } from "../pay/errors.ts";
 import type { PayStore } from "../pay/store/store.ts";
 import { requirePrivate } from "./atomic.ts";
@@ -54,15 +54,14 @@ function open(path: string): DatabaseSync {
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     create(path);
-    // Asked for when it is needed, so that older versions of Node can load what stands beside it.
-    database = new (process.getBuiltinModule("node:sqlite").DatabaseSync)(path);
+    database = new DatabaseSync(path);
     // No log beside the file: a copy of it is whole. EXTRA: the end of a step is on the disk, too.
     database.exec("PRAGMA busy_timeout = 30000; PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON;");
     database.exec("CREATE TABLE IF NOT EXISTS pay (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID");
     return database;
   } catch (cause) {
     database?.close();
-    const hint = "Name a file that this program made, or a new one in a folder that you may write. It needs Node 24.";
+    const hint = "Name a file that this program made, or a new one in a folder that you may write.";
     throw payError("PAY_STORE_UNUSABLE", `${path} cannot be used as a store.`, { cause, hint });
   }
 }

@@ -1,4 +1,4 @@
-// Node's own proxy support is missing before version 24, has no address ranges, and tunnels plain HTTP, which most proxies
+// Node's own proxy support has no address ranges, and tunnels plain HTTP, which most proxies
 // allow only to port 443. This module is loaded only when it is needed, because undici takes a moment to load.
 
 import { Agent, Dispatcher, ProxyAgent } from "undici";

@@ -1,4 +1,4 @@
-// A folder with Debian 13's Wine 10, in which Wine runs by chroot. Debian 12's Wine 8 cannot run Node 24.
+// A folder with Debian 13's Wine 10, in which Wine runs by chroot. Debian 12's Wine 8 cannot run our Node.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";

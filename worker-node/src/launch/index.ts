@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from "node:child_process";
 
 /** The least version that CONUN's programs run on. */
-const LEAST = { major: 24, minor: 21 };
+const LEAST = { major: 26, minor: 15 };
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 const tell = (message: string): boolean => process.stderr.write(`${message}\n`);
@@ -27,7 +27,7 @@ function become(node: string, file: string): void {
   // Windows sends Ctrl-Break to both processes, and would end the other one with this one.
   process.on("SIGBREAK", () => undefined);
   child.once("error", ({ message }) => {
-    tell(`${node} does not start: ${message}. Install Node 24 from https://nodejs.org.`);
+    tell(`${node} does not start: ${message}. Install Node ${LEAST.major} from https://nodejs.org.`);
     process.exitCode = 1;
   });
   child.once("exit", (code, signal) => {
@@ -60,6 +60,6 @@ export async function launch(file: string, main: () => Promise<void>): Promise<v
   const { ownNode } = await import("./own-node.ts");
   const node = ownNode(tell);
   if (node !== undefined) return become(node, file);
-  tell(`CONUN needs Node 24.21 or newer and could not fetch one of its own: install it from https://nodejs.org.`);
+  tell(`CONUN needs Node 26.15 or newer and could not fetch one of its own: install it from https://nodejs.org.`);
   process.exitCode = 1;
 }

@@ -20,7 +20,7 @@ export function ownNode(tell: (message: string) => void): string | undefined {
   const { data } = conunPaths();
   const kept = join(data, `node-${version}`, basename(file));
   if (existsSync(kept)) return kept;
-  tell(`CONUN runs on Node 24, and this is Node ${process.versions.node}: downloading its own copy once (50 MB).`);
+  tell(`CONUN runs on Node 26, and this is Node ${process.versions.node}: downloading its own copy once (50 MB).`);
   let scratch: string | undefined;
   try {
     mkdirSync(join(data, `node-${version}`), { recursive: true, mode: 0o700 });

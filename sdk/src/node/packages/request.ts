@@ -38,9 +38,7 @@ export const redacted = (url: URL): string => url.origin + url.pathname;
 
 async function dispatcherFor({ caFile }: Mirror): Promise<object> {
   if (!caFile && !hasProxy(process.env)) return {};
-  // Node 20 cannot list the certificates that it trusts.
-  const trusted = tls.getCACertificates?.() ?? tls.rootCertificates;
-  const ca = caFile ? [...trusted, await readFile(caFile, "utf8")] : undefined;
+  const ca = caFile ? [...tls.getCACertificates(), await readFile(caFile, "utf8")] : undefined;
   const { ProxyDispatcher } = await import("../proxy-dispatcher.ts");
   return { dispatcher: new ProxyDispatcher({ ca }) };
 }

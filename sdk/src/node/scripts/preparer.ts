@@ -10,8 +10,8 @@ const MOST_BYTES = 2 ** 30;
 const MEMORY_MIB = 4096;
 
 /**
- * Makes snapshots in a process of their own, and keeps them on this machine. Where no such process starts, as on Node 20,
- * it makes them in the calling thread.
+ * Makes snapshots in a process of their own, and keeps them on this machine. Where no such process starts, it makes
+ * them in the calling thread.
  */
 export function nodePreparer({ onNotice, signal }: Following = {}): Preparer {
   const { cache, pinnedCode } = conunPaths();

@@ -55,7 +55,7 @@ export class WaylandSource implements PresenceSource {
     void answers.promise.then(() => clearTimeout(timer));
     socket.on("error", over);
     socket.on("close", over);
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       for (const { object, opcode, body } of parser.push(chunk)) {
         if (object === OBJECT.registry && opcode === 0) offered.set(readString(body, 4), body.readUInt32LE(0));
         else if (object === OBJECT.sync) answers.resolve(subscribe(socket, offered));
