@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { expect } from "chai";
 import { N, SigningKey, toBeHex } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { useFastCurve } from "../src/fast-curve.ts";
 
 // Another test of this process may have run a command. The CommonJS build of ethers is a copy that no command changes.
@@ -28,7 +28,7 @@ describe("the fast curve", () => {
     for (const source of sourcesOf(Unchanged)) expect(source).not.to.include("attempt(");
   });
 
-  it("gives the keys, signatures and errors of ethers", () => {
+  it("gives the keys, signatures and errors of ethers", async () => {
     const property = fc.property(bytes32, bytes32, fc.boolean(), (secret, digest, isCompressed) => {
       const key = new SigningKey(secret);
       const signed = outcomeOf(() => new Unchanged(secret).sign(digest).serialized);
@@ -38,16 +38,16 @@ describe("the fast curve", () => {
         expect(outcomeOf(() => SigningKey.computePublicKey(given, isCompressed))).to.equal(expected);
       }
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it("recovers what ethers does from any signature", () => {
+  it("recovers what ethers does from any signature", async () => {
     const last = fc.constantFrom("1b", "1c", "00", "01", "1d", "");
     const property = fc.property(bytes32, bytes32, bytes32, last, (digest, r, s, v) => {
       const signature = r + s.slice(2) + v;
       const expected = outcomeOf(() => Unchanged.recoverPublicKey(digest, signature));
       expect(outcomeOf(() => SigningKey.recoverPublicKey(digest, signature))).to.equal(expected);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });

@@ -6,7 +6,7 @@ import { buildContainerProgram } from "@conun/sdk/node";
 import { withResources } from "@conun/sdk/runtimes";
 import { contentCid } from "@conun/sdk/storage";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { loadProgram } from "../../sdk/src/requester/plan/program.ts";
 import { Bench } from "../../sdk/test/storage/helpers.ts";
 import { fixturesOf, header } from "../../sdk/test/support/images.ts";
@@ -197,7 +197,7 @@ describe("a repeated container job", function () {
       await repeat(TIME);
       const count = Math.min(names.size, volume(3, Infinity));
       const order = fc.shuffledSubarray([...names], { minLength: count, maxLength: count });
-      const property = fc.asyncProperty(order, async (changes) => {
+      const property = fc.property(order, async (changes) => {
         for (const name of changes) {
           values.set(name, 3 - v(name));
           expect(await repeat(TIME), name).to.eql(name.endsWith("an input") ? [1] : [0, 1]);

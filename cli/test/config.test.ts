@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CONFIG_KEYS, loadConfig } from "../src/config.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
@@ -70,12 +70,12 @@ describe("configuration", () => {
     });
   }
 
-  it("never throws anything but CONFIG_INVALID, whatever the variables hold", () => {
+  it("never throws anything but CONFIG_INVALID, whatever the variables hold", async () => {
     const variables = fc.dictionary(
       fc.constantFrom(...CONFIG_KEYS.map((key) => `CONUN_${key.toUpperCase()}`)),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(variables, (env) => {
         try {
           loadConfig({}, undefined, { ...folder.env(), ...env });

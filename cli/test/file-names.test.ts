@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { WASM_TRAITS } from "@conun/sdk/runtimes";
 import { contentCid } from "@conun/sdk/storage";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { withArchive } from "../../sdk/src/files/archive.ts";
 import { encodeFileList } from "../../sdk/src/files/file-list.ts";
 import { appendFolder, listOutFolder } from "../../sdk/src/node/containers/out-folder.ts";
@@ -79,7 +79,7 @@ describe("the names of a task's files", function () {
 
   const numbered = (paths) => new Map(paths.map((name, at) => [name, `file ${at}`]));
   const forAnyNames = (check) =>
-    fc.assert(fc.asyncProperty(linuxPaths.map(numbered), check), { numRuns: volume(8, 200), endOnFailure: true });
+    fc.assert(fc.property(linuxPaths.map(numbered), check), { numRuns: volume(8, 200), endOnFailure: true });
 
   it("come back as they are, in small and large outputs, which can be reused and replaced", () =>
     forAnyNames(async (written) => {

@@ -4,7 +4,7 @@ import { mkdir, open as openFile, truncate, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { changedFileFunction } from "../../test/lib/file-faults.ts";
 import { asOnWindows } from "../../test/lib/file-names.ts";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
@@ -44,7 +44,7 @@ describe("inputs of a map", () => {
     const line = fc.string({ unit: "grapheme" }).map((text) => text.replace(/[\r\n\u1100-\u11ff]/g, ""));
     const lines = fc.array(line, { minLength: 1 }).filter((found) => found.at(-1) !== "");
     await fc.assert(
-      fc.asyncProperty(lines, fc.constantFrom("\n", "\r\n"), fc.boolean(), async (found, end, ended) => {
+      fc.property(lines, fc.constantFrom("\n", "\r\n"), fc.boolean(), async (found, end, ended) => {
         await writeFile(folder.path("lines"), found.join(end) + (ended ? end : ""));
         expect(await read({ lines: folder.path("lines") })).to.deep.equal(found);
       }),
@@ -54,7 +54,7 @@ describe("inputs of a map", () => {
 
   it("files of a folder come in the order of their names, byte for byte", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.uint8Array(), { minLength: 1, maxLength: 12 }), async (contents) => {
+      fc.property(fc.array(fc.uint8Array(), { minLength: 1, maxLength: 12 }), async (contents) => {
         const place = folder.path(`in-${Math.random()}`);
         await mkdir(`${place}/folder`, { recursive: true });
         const names = contents.map((_, index) => String.fromCharCode(97 + index));
@@ -218,7 +218,7 @@ describe("inputs of a map", () => {
       seed: fc.uint8Array({ minLength: 32, maxLength: 32 }),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(task, { minLength: 1 }), async (tasks) => {
+      fc.property(fc.array(task, { minLength: 1 }), async (tasks) => {
         const lines = tasks.map(({ seed, ...rest }) =>
           JSON.stringify({ ...rest, seed: `0x${Buffer.from(seed).toString("hex")}` }),
         );
@@ -238,7 +238,7 @@ describe("inputs of a map", () => {
 
   it("whatever a JSON-lines file holds, only USAGE and INPUTS_EMPTY are thrown, and the line is named", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.oneof(fc.string(), fc.json()), async (text) => {
+      fc.property(fc.oneof(fc.string(), fc.json()), async (text) => {
         await writeFile(folder.path("any"), text);
         const outcome = await failureOf({ jsonl: folder.path("any") });
         if (outcome instanceof Error) expect(outcome).to.have.property("code").that.is.oneOf(["USAGE", "INPUTS_EMPTY"]);

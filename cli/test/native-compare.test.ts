@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { likelyCauses } from "../src/commands/program/native/causes.ts";
 import { compareRuns } from "../src/commands/program/native/compare.ts";
 
@@ -48,9 +48,9 @@ describe("comparing a run with native runs", () => {
     expect(compare("a\nb", "a").difference).to.include({ line: 2, native: "(end of text)" });
   });
 
-  it("passes stable text without a remark only if it is identical", () => {
+  it("passes stable text without a remark only if it is identical", async () => {
     const text = fc.string({ unit: fc.constantFrom(..."01.e- \na\0"), maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (conun, native) => {
         const { difference, rounded } = compare(conun, native, native);
         expect(difference === undefined && rounded.length === 0).to.equal(conun === native);

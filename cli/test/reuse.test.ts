@@ -4,7 +4,7 @@ import { basename, dirname } from "node:path";
 import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { contentCid, deriveSeed } from "@conun/sdk/storage";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts";
 import { listInputs } from "../src/commands/job/inputs/listing.ts";
 import { applyChange } from "../src/commands/job/record/folder-state.ts";
@@ -48,7 +48,7 @@ describe("the tasks that a repeated map runs", () => {
     expect(posted("abc", "axc", true)).to.eql([1]);
   });
 
-  it("never share a seed or a result, whatever the history", () => {
+  it("never share a seed or a result, whatever the history", async () => {
     const inputs = fc.array(fc.constantFrom("a1", "a2", "b1"), { maxLength: 6 });
     const property = fc.property(fc.array(fc.tuple(inputs, fc.boolean())), (history) => {
       let tasks = [];
@@ -60,7 +60,7 @@ describe("the tasks that a repeated map runs", () => {
         if (isExact) expect(tasks.map(({ seedIndex }) => seedIndex)).to.eql([...texts.keys()]);
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it("are not uploaded if a file has changed since it was hashed", async () => {

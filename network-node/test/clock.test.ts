@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ChainClock, IDLE_SECONDS } from "../src/consensus/clock.ts";
 
 const START = 1_800_000_000;
@@ -40,8 +40,8 @@ describe("the chain's time", () => {
     expect([clock.propose(), clock.propose()]).to.deep.equal([1_800_000_000, 1_800_000_000]);
   });
 
-  it("is that of the clocks, however quickly blocks are wanted", () => {
-    fc.assert(
+  it("is that of the clocks, however quickly blocks are wanted", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: IDLE_SECONDS + 3, noNaN: true })), (pauses) => {
         const { block, lag } = network();
         for (const pause of pauses) {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { toQuantity, ZeroAddress, ZeroHash } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import "../../test/lib/seed.ts";
 import { ChainApplication } from "../src/consensus/application.ts";
@@ -67,14 +67,14 @@ describe("ABCI requests", () => {
 
   it("are read whole, however the connection splits them", () =>
     fc.assert(
-      fc.asyncProperty(fc.array(requests, { maxLength: 5 }), fc.integer({ min: 1, max: 300 }), async (list, size) => {
+      fc.property(fc.array(requests, { maxLength: 5 }), fc.integer({ min: 1, max: 300 }), async (list, size) => {
         expect((await read(streamOf(list), size)).map(summary)).to.deep.equal(list.map(summary));
       }),
     ));
 
   it("are read or refused as malformed, whatever the bytes", () =>
     fc.assert(
-      fc.asyncProperty(damaged(fc.array(requests, { maxLength: 3 }).map(streamOf)), (bytes) =>
+      fc.property(damaged(fc.array(requests, { maxLength: 3 }).map(streamOf)), (bytes) =>
         read(bytes, 50).then((list) => list.every(({ kind }) => kind in Request.fields), onlyMalformed),
       ),
       RUNS,
@@ -135,7 +135,7 @@ describe("a proposed block", () => {
         logger: { warn: (_, { fault }) => faults.push(fault) },
       },
     );
-    const [{ payload }] = fc.sample(proposals, 1);
+    const [{ payload }] = await fc.sample(proposals, 1);
     const block = (blobHashes, transactions = []) => {
       const fields = { timestamp: toQuantity(PARENT.time + 1), logsBloom: `0x${"00".repeat(256)}`, transactions };
       return encodeProposal({ payload: { ...payload, ...fields }, blobHashes });
@@ -158,7 +158,7 @@ describe("a proposed block", () => {
         clock: new ChainClock(PARENT.time, true),
       },
     );
-    const [{ payload }] = fc.sample(proposals, 1);
+    const [{ payload }] = await fc.sample(proposals, 1);
     for (const transactions of [["0x01"], []]) {
       const fields = { logsBloom: `0x${"00".repeat(256)}`, transactions };
       await application.finalize(encodeProposal({ payload: { ...payload, ...fields }, blobHashes: [] }));

@@ -1,7 +1,7 @@
 import { setImmediate as tick } from "node:timers/promises";
 import { expect } from "chai";
 import { encodeRlp, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "../../test/lib/seed.ts";
 import { clientOf, collectGarbage } from "@conun/sdk/internal/node";
 import { until } from "../../test/lib/until.ts";
@@ -59,34 +59,29 @@ describe("a validator's limits for clients", () => {
 
   it("divide a log query into ranges of at most one block's gas, and read old blocks once", () =>
     fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.nat(8), { minLength: 1 }),
-        fc.nat(3_000),
-        fc.nat(3_000),
-        async (eighths, from, to) => {
-          const [head, ranges] = [2_500, new LogRanges()];
-          const shares = Array.from({ length: head + 1 }, (_, block) => eighths[block % eighths.length] / 8);
-          const asked = [];
-          const read = async (first, count) => {
-            asked.push(first);
-            expect(first + count - 1).to.be.at.most(head);
-            return shares.slice(first, first + count);
-          };
-          const cuts = await ranges.cuts({ from, to, head }, read);
-          const gas = (first, next) => shares.slice(first, next).reduce((sum, share) => sum + share, 0);
-          const edges = [from, ...cuts, to + 1];
-          const parts = edges.slice(1).map((next, index) => gas(edges[index], next));
-          expect(Math.max(...parts)).to.be.at.most(1);
-          expect(cuts.length).to.be.at.most(2 * gas(from, to + 1));
-          expect(await ranges.cuts({ from, to, head }, read)).to.deep.equal(cuts);
-          expect(asked.filter((first) => first === 1_024).length).to.be.at.most(1);
-        },
-      ),
+      fc.property(fc.array(fc.nat(8), { minLength: 1 }), fc.nat(3_000), fc.nat(3_000), async (eighths, from, to) => {
+        const [head, ranges] = [2_500, new LogRanges()];
+        const shares = Array.from({ length: head + 1 }, (_, block) => eighths[block % eighths.length] / 8);
+        const asked = [];
+        const read = async (first, count) => {
+          asked.push(first);
+          expect(first + count - 1).to.be.at.most(head);
+          return shares.slice(first, first + count);
+        };
+        const cuts = await ranges.cuts({ from, to, head }, read);
+        const gas = (first, next) => shares.slice(first, next).reduce((sum, share) => sum + share, 0);
+        const edges = [from, ...cuts, to + 1];
+        const parts = edges.slice(1).map((next, index) => gas(edges[index], next));
+        expect(Math.max(...parts)).to.be.at.most(1);
+        expect(cuts.length).to.be.at.most(2 * gas(from, to + 1));
+        expect(await ranges.cuts({ from, to, head }, read)).to.deep.equal(cuts);
+        expect(asked.filter((first) => first === 1_024).length).to.be.at.most(1);
+      }),
     ));
 
   it("read each block's gas once while the chain grows, and divide as without a cache", () =>
     fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(fc.nat(700), fc.nat(1_500)), { minLength: 2 }), async (queries) => {
+      fc.property(fc.array(fc.tuple(fc.nat(700), fc.nat(1_500)), { minLength: 2 }), async (queries) => {
         const blocks = (first, count) => Array.from({ length: count }, (_, index) => first + index);
         const shares = async (first, count) => blocks(first, count).map((block) => (block % 7) / 8);
         const asked = [];
@@ -247,7 +242,7 @@ describe("a validator's limits for clients", () => {
       const data = fc.constantFrom(0, 1, 2, 55, 56, 255, 256).chain(hex);
       const logs = fc.array(fc.record({ topics: fc.array(hex(32), { maxLength: 4 }), data }), { maxLength: 3 });
       await fc.assert(
-        fc.asyncProperty(fc.constantFrom("0x", "0x02"), fc.array(logs, { maxLength: 3 }), async (type, block) => {
+        fc.property(fc.constantFrom("0x", "0x02"), fc.array(logs, { maxLength: 3 }), async (type, block) => {
           expect(await readBlock(type, block)()).to.deep.equal(block.map((logs) => ({ gasUsed: "0x64", logs })));
         }),
       );
@@ -273,7 +268,7 @@ describe("a validator's limits for clients", () => {
       expect(refusals(2 ** 17 + 1)[0].error.message).to.contain("oversized data");
     });
 
-    it("read tip and gas of every kind of transaction", () => {
+    it("read tip and gas of every kind of transaction", async () => {
       const amount = fc.bigInt(0n, 2n ** 200n);
       const signature = Signature.from({ r: `0x${"11".repeat(32)}`, s: `0x${"11".repeat(32)}`, v: 27 });
       const fields = [
@@ -284,7 +279,7 @@ describe("a validator's limits for clients", () => {
         amount,
         fc.uint8Array({ size: "large" }),
       ];
-      fc.assert(
+      await fc.assert(
         fc.property(...fields, (type, nonce, gas, tip, more, data) => {
           const fees = type < 2 ? { gasPrice: tip } : { maxPriorityFeePerGas: tip, maxFeePerGas: tip + more };
           const common = { type, chainId: 4021, nonce, gasLimit: gas, to: ZeroAddress, data, signature };
@@ -292,7 +287,9 @@ describe("a validator's limits for clients", () => {
           expect(termsOf(serialized)).to.include({ gas, tip });
         }),
       );
-      fc.assert(fc.property(fc.uint8Array(), (bytes) => termsOf(`0x${Buffer.from(bytes).toString("hex")}`).tip >= 0n));
+      await fc.assert(
+        fc.property(fc.uint8Array(), (bytes) => termsOf(`0x${Buffer.from(bytes).toString("hex")}`).tip >= 0n),
+      );
     });
   });
 

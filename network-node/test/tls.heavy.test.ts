@@ -69,7 +69,6 @@ describeWithEngines("a closed network with TLS, behind relays that record its tr
     page.setDefaultTimeout(240_000);
     expect(String(await page.goto(student).catch(String))).to.contain("ERR_CERT_AUTHORITY_INVALID");
     await page.locator("#error-code").click();
-    // biome-ignore lint/performance/useDomNodeTextContent: only what the page displays counts
     const [pem] = /-----BEGIN[^-]+-----[^-]+-----END[^-]+-----/.exec(await page.locator("body").innerText());
     expect(createHash("sha256").update(new X509Certificate(pem).raw).digest("hex")).to.equal(fingerprint);
     await page.locator("#details-button").click();

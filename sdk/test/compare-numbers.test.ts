@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { volume } from "../../test/lib/volume.ts";
 import { agreementOf } from "../src/requester/verify/compare-stored.ts";
 import { DEFAULT_TOLERANCE } from "../src/requester/verify/comparison.ts";
@@ -135,8 +135,8 @@ describe("comparing numbers", () => {
 
 describe("comparing sums that were added in another order", () => {
   let state: number;
-  beforeEach(() => {
-    [state] = fc.sample(fc.noBias(fc.nat()), 1);
+  beforeEach(async () => {
+    [state] = await fc.sample(fc.noBias(fc.nat()), 1);
   });
   function random() {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { auditedBatchSize, confidentAuditRate } from "../src/requester/plan/audits.ts";
 import { postedConfidence } from "../src/requester/results/posted-confidence.ts";
@@ -18,13 +18,13 @@ describe("a confidence", () => {
     expect([0.5, 0.95, 0.99, 0.999999].map(checksFor)).to.deep.equal([7, 29, 44, 132]);
   });
 
-  it("is recorded behind any description", () => {
+  it("is recorded behind any description", async () => {
     const confidences = fc.double({ min: 0.5, max: 0.999999, noNaN: true });
     const property = fc.property(fc.string(), confidences, (text, confidence) => {
       expect(confidenceOf({ description: describedWith(text, confidence) })).to.equal(confidence);
       expect(confidenceOf({ description: describedWith(text, undefined) })).to.equal(undefined);
     });
-    fc.assert(property);
+    await fc.assert(property);
     expect(confidenceOf({ description: "Spot checks: confidence 0.9999999999" })).to.equal(undefined);
   });
 
@@ -40,7 +40,7 @@ describe("a confidence", () => {
     expect(outcomes).to.deep.equal([outage, "material"]);
   });
 
-  it("draws the lowest ranks of each worker in the end, whatever was drawn on the way", () => {
+  it("draws the lowest ranks of each worker in the end, whatever was drawn on the way", async () => {
     const rank = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
     const results = fc.array(fc.record({ worker: fc.nat(3), rank, draws: fc.boolean() }), { size: "medium" });
     const property = fc.property(results, fc.integer({ min: 1, max: 9 }), (all, size) => {
@@ -55,7 +55,7 @@ describe("a confidence", () => {
       for (const own of Map.groupBy(all, ({ worker }) => worker).values())
         expect(drawn).to.include.members(own.toSorted((a, b) => a.rank - b.rank).slice(0, size));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });
 
@@ -200,14 +200,14 @@ describe("audits for a confidence", () => {
     expect(shareOf({ owners: 1 })).to.equal(0);
   });
 
-  it("never repeat more than a quarter of a large job, however large its batches must be", () => {
+  it("never repeat more than a quarter of a large job, however large its batches must be", async () => {
     const jobs = fc.record({ owners: fc.integer({ min: 2, max: 200 }), perOwner: fc.integer({ min: 352, max: 1e6 }) });
     const property = fc.property(jobs, fc.integer({ min: 1, max: 10_000 }), fc.boolean(), (job, size, isUnattended) => {
       const large = { ...LARGE, owners: job.owners, tasks: job.owners * job.perOwner, isUnattended };
       expect(shareOf(large, size)).to.be.at.most(0.25);
       expect(shareOf(large, Number(auditedBatchSize(large)))).to.be.within(1e-6, 0.17);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, utimesSync, writeFil
 import { dirname, join, relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { volume } from "../../test/lib/volume.ts";
 import { hostImage } from "../src/node/containers/host-image.ts";
 import { SENT_FOLDER } from "../src/node/containers/sent-files.ts";
@@ -114,7 +114,7 @@ describe("the files that an image has for the working folder", function () {
 
       it("behave as files at home, and whatever differs from them comes back", async () => {
         const steps = fc.array(STEP, { minLength: 4, maxLength: 12 });
-        const property = fc.asyncProperty(steps, async (chosen) => {
+        const property = fc.property(steps, async (chosen) => {
           const script = [...chosen, LISTING].join("\n");
           const [home, task] = [atHome(script), await run(script)];
           expect(task, task.log).to.include({ ending: 0, stdout: home.stdout });

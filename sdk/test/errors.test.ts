@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { expect } from "chai";
 import { AbiCoder, Interface } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { economyAbis } from "../src/economy/abis.ts";
 import { economyErrors } from "../src/economy/index.ts";
 import { chainError } from "../src/errors/revert.ts";
@@ -63,13 +63,13 @@ describe("errors", () => {
   });
 
   for (const contract of Object.keys(ABIS) as ContractName[]) {
-    it(`every error of the ${contract} is explained and decoded`, () => {
+    it(`every error of the ${contract} is explained and decoded`, async () => {
       const unknown = errorsOf(contract).filter(({ name }) => !((name ?? "") in EXPLAINED));
       expect(unknown.map(({ name }) => name)).to.deep.equal([]);
       for (const { name = "", inputs = [] } of errorsOf(contract)) {
         const codec = new Interface(ABIS[contract]);
         const values = fc.tuple(...inputs.map(({ type }) => valuesOf(type)));
-        fc.assert(
+        await fc.assert(
           fc.property(values, (given) => {
             const error = decodeRevert(codec.encodeErrorResult(name, given));
             expect(error).to.be.instanceOf(ContractError);
@@ -89,8 +89,8 @@ describe("errors", () => {
     });
   }
 
-  it("never fails on revert data that nobody knows", () => {
-    fc.assert(
+  it("never fails on revert data that nobody knows", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         const error = decodeRevert(`0x${Buffer.from(bytes).toString("hex")}`);
         expect(error).to.be.instanceOf(ConunError);

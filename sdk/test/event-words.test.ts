@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { abis, compiled } from "../src/protocol/abi/contracts.ts";
 import { eventWords } from "../src/protocol/abi/event-words.ts";
 
@@ -23,7 +23,7 @@ function orError(decode: () => unknown): unknown {
 }
 
 describe("events whose fields have one word each", () => {
-  it("decode as in ethers, also with too few or too many words", () => {
+  it("decode as in ethers, also with too few or too many words", async () => {
     const decoded = new Set<string>();
     const words = fc.array(word, { minLength: 16, maxLength: 16 });
     const surplus = fc.constantFrom(0, 0, 0, -1, 1);
@@ -37,7 +37,7 @@ describe("events whose fields have one word each", () => {
         if (own !== "error") decoded.add(name);
         expect(own, name).to.deep.equal(orError(() => codec.decodeEventLog(name, data, topics).toArray()));
       });
-      fc.assert(property, { numRuns: 12 });
+      await fc.assert(property, { numRuns: 12 });
     }
     expect([...decoded]).to.include.members(["BatchClaimed", "ResultCommitted", "AssignmentPaid"]);
   });

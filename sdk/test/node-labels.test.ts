@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "../../test/lib/seed.ts";
 import { encodeNodeLabel, MAX_LABEL_LENGTH, nodesIn, pseudonymOf, withNodeLabel } from "../src/protocol/node-label.ts";
 import { MAX_URI_LENGTH, parseManifestUri } from "../src/storage/manifest-uri.ts";
@@ -18,9 +18,9 @@ describe("node labels", () => {
     expect(pseudonymOf("k", "0xAB")).to.equal(pseudonymOf("k", "0xab")).and.not.equal(pseudonymOf("k", "0xac"));
   });
 
-  it("name the node of every task, for up to 127 nodes in 1,000 tasks", () => {
+  it("name the node of every task, for up to 127 nodes in 1,000 tasks", async () => {
     const node = fc.option(fc.nat(126).map(nameOf), { nil: undefined });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(node, { maxLength: 1000, size: "max" }), (nodes) => {
         const all = [nameOf(0), ...nodes].slice(0, 1000);
         expect(roundTrip(all)).to.deep.equal(all);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { JobSpec } from "../src/protocol/market.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
 import { oddsOf, oddsOfJob } from "../src/requester/plan/odds.ts";
@@ -110,10 +110,10 @@ describe("odds of a wrong result", () => {
     }
   });
 
-  it("property: always a probability, and whoever looks more finds no less", () => {
+  it("property: always a probability, and whoever looks more finds no less", async () => {
     const all = { audited: share, answered: share, coalition: share, watched: share, rechecked: share };
     const counts = { replicas: fc.integer({ min: 1, max: 15 }), wrongTasks: fc.integer({ min: 1, max: 1000 }) };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.record({ ...all, ...counts }), fc.record(all), (settings, more) => {
         const { survives, foundBy } = oddsOf(settings);
         for (const value of [survives, ...Object.values(foundBy)]) expect(value).to.be.within(0, 1);

@@ -53,7 +53,7 @@ describe("outputs that become inputs where they are stored", () => {
       outcomes: fc.array(outcome, { minLength: 1, maxLength: 30 }),
       batchSize: fc.integer({ min: 1, max: 9 }),
     });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(job, { minLength: 1, maxLength: 2 }),
       fc.integer({ min: 1, max: 12 }),
       async (made, group) => {

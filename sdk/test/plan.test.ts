@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   batchCount,
   batchOf,
@@ -69,8 +69,8 @@ describe("planning a job", () => {
     }
   });
 
-  it("always gives what the market accepts, within the budget where that is possible", () => {
-    fc.assert(
+  it("always gives what the market accepts, within the budget where that is possible", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 10_000_000 }),
         measurements,
@@ -112,9 +112,9 @@ describe("planning a job", () => {
     );
   });
 
-  it("gives provable jobs that the market accepts, with windows and bonds that make lies a loss", () => {
+  it("gives provable jobs that the market accepts, with windows and bonds that make lies a loss", async () => {
     const resolver = `0x${"ab".repeat(20)}` as const;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 10_000_000 }),
         measurements,
@@ -333,11 +333,11 @@ describe("planning a job", () => {
       expect(planned(128, 0.5).limits.steps).to.equal(10_000_000_000n);
     });
 
-    it("raises the step limit only as far as the budget and a default worker's stake hold all batches", () => {
+    it("raises the step limit only as far as the budget and a default worker's stake hold all batches", async () => {
       expect(planned(128, 1).limits.steps).to.equal(32n * 3_000_000_000n);
       const seconds = fc.double({ min: 0.001, max: 300, noNaN: true });
       const budgets = fc.option(fc.bigInt(con("0.01"), con("100")), { nil: undefined });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 10, max: 1_000_000 }), seconds, budgets, (tasks, each, budget) => {
           const job = planned(tasks, each, { budget });
           const old = planned(tasks, each, { budget }, { version: 1 });
@@ -393,8 +393,8 @@ describe("planning a job", () => {
     expect(estimateCost(proofs, measured, free).expected).to.equal(10n * each * 2n + 5n * each);
   });
 
-  it("cuts every job into batches without gap or overlap", () => {
-    fc.assert(
+  it("cuts every job into batches without gap or overlap", async () => {
+    await fc.assert(
       fc.property(fc.bigInt(1n, 5_000n), fc.integer({ min: 1, max: 600 }), (taskCount, batchSize) => {
         const job = { taskCount, batchSize };
         let next = 0n;
@@ -433,9 +433,9 @@ describe("planning a job", () => {
 });
 
 describe("amounts", () => {
-  it("come back as they were", () => {
-    fc.assert(fc.property(fc.bigInt(0n, 10n ** 30n), (wei) => con(formatCon(wei)) === wei));
-    fc.assert(fc.property(fc.bigInt(0n, 10n ** 20n), (units) => toUnits(fromUnits(units)) === units));
+  it("come back as they were", async () => {
+    await fc.assert(fc.property(fc.bigInt(0n, 10n ** 30n), (wei) => con(formatCon(wei)) === wei));
+    await fc.assert(fc.property(fc.bigInt(0n, 10n ** 20n), (units) => toUnits(fromUnits(units)) === units));
     expect(con("5")).to.equal(5n * 10n ** 18n);
     expect(con(0.25)).to.equal(25n * 10n ** 16n);
     expect(formatCon(con(".5"))).to.equal("0.5");
@@ -452,8 +452,8 @@ describe("amounts", () => {
 describe("fees", () => {
   const amounts = fc.bigInt(0n, 10n ** 12n);
 
-  it("never exceed the cap, and a raise is always one that nodes accept", () => {
-    fc.assert(
+  it("never exceed the cap, and a raise is always one that nodes accept", async () => {
+    await fc.assert(
       fc.property(
         fc.option(amounts, { nil: undefined }),
         amounts,

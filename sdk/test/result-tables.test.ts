@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { csvLine, jsonMembers, ResultColumns } from "../src/tables/index.ts";
 
 /** The names, and then all rows. Undefined if the outputs stay whole. */
@@ -21,8 +21,8 @@ describe("tables of results", () => {
     expect(tableOf(['{"a":1,"b":"x"}\n{"b":[2]}\n'])).to.eql(["a|b", "1|x", "|[2]"]);
   });
 
-  it("split any JSON object into its members", () => {
-    fc.assert(
+  it("split any JSON object into its members", async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (object) => {
         const expected = Object.entries(object).map(([name, value]) => [name, JSON.stringify(value)]);
         expect(jsonMembers(JSON.stringify(object))).to.eql(expected);

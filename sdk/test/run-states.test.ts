@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterFailure, COLLECTING, decide, hasEnded } from "../src/requester/loop/states.ts";
 import { progressOf } from "../src/requester/track/progress.ts";
 
@@ -94,7 +94,7 @@ describe("the decisions of a run", () => {
     }
   });
 
-  it("never leave a dispute, a check or a needed worker behind, in any order of events", () => {
+  it("never leave a dispute, a check or a needed worker behind, in any order of events", async () => {
     const usually = fc.integer({ min: 0, max: 4 }).map((number) => number > 0);
     const goals = fc.record({ stays: fc.boolean(), mayLeave: usually, isOurs: usually });
     const moments = fc.record({
@@ -128,7 +128,7 @@ describe("the decisions of a run", () => {
       if (!goal.isOurs || !goal.mayLeave) expect(all).to.not.include("close");
       if (goal.stays) expect(state.name).to.not.equal("released");
     };
-    fc.assert(fc.property(goals, fc.array(moments), holds), { numRuns: 1_000 });
+    await fc.assert(fc.property(goals, fc.array(moments), holds), { numRuns: 1_000 });
     expect([...ends]).to.include.members(["abandoned", "released", "reopened", "revealing"]);
   });
 });

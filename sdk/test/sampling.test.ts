@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Sampling } from "../src/requester/verify/sampling.ts";
 
 /** The same numbers for the same seed. */
@@ -50,7 +50,7 @@ describe("which results are computed again", () => {
     expect(drawn(1, 45, 1)).to.have.length(45);
   });
 
-  it("draws different tasks of the job, as many as the share says, for any shape of job", () => {
+  it("draws different tasks of the job, as many as the share says, for any shape of job", async () => {
     const whole = (max) => fc.integer({ min: 1, max });
     const shapes = fc.record({ workers: whole(40), size: whole(70), seesClaims: fc.boolean() });
     const property = fc.property(whole(1e6), whole(600), whole(100), shapes, (seed, tasks, percent, shape) => {
@@ -59,6 +59,6 @@ describe("which results are computed again", () => {
       expect(all.every((task) => task >= 0 && task < tasks)).to.equal(true);
       expect(all.length).to.be.within(Math.floor((tasks * percent) / 100) - 1, Math.ceil((tasks * percent) / 100) + 8);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });

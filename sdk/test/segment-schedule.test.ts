@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { offlineOf } from "../src/requester/segments/offline.ts";
 import { drawOwner, postingsOf } from "../src/requester/segments/postings.ts";
 import { MAX_AHEAD, schedule } from "../src/requester/segments/schedule.ts";
@@ -154,7 +154,7 @@ describe("the schedule of a long task", () => {
     let paid = 0;
     for (let block = 0; block < 20 * length + 200; block++) {
       const steps = [];
-      for (let input = "0"; input !== undefined && steps.length < length; ) {
+      for (let input = "0"; input !== undefined && steps.length < length;) {
         if (!segments.has(input)) segments.set(input, { ...step([]), input, votes: [] });
         steps.push(segments.get(input));
         input = steps.at(-1).tally.leading[0]?.outcome;
@@ -188,15 +188,18 @@ describe("the schedule of a long task", () => {
     [12, 200],
     [720, 1],
   ]) {
-    it(`ends ${length} segments right beside two forgers, for about twice the work`, () => {
-      const property = fc.property(fc.infiniteStream(fc.noBias(fc.nat())), (random) => {
-        const { steps, paid, distrusted } = simulate(length, ["m", "n"], random);
-        expect(steps.at(-1).tally.leading[0].outcome).to.equal(String(length));
-        expect(steps.every(({ tally }) => tally.isDecided)).to.equal(true);
-        expect(["m", "n"]).to.include.members([...distrusted]);
-        expect(paid).to.be.within(2 * length, 2 * length + 8 * MAX_AHEAD);
-      });
-      fc.assert(property, { numRuns });
+    it(`ends ${length} segments right beside two forgers, for about twice the work`, async () => {
+      const property = fc.property(
+        fc.iterator(fc.noBias(fc.nat()), { minLength: Number.POSITIVE_INFINITY }),
+        (random) => {
+          const { steps, paid, distrusted } = simulate(length, ["m", "n"], random);
+          expect(steps.at(-1).tally.leading[0].outcome).to.equal(String(length));
+          expect(steps.every(({ tally }) => tally.isDecided)).to.equal(true);
+          expect(["m", "n"]).to.include.members([...distrusted]);
+          expect(paid).to.be.within(2 * length, 2 * length + 8 * MAX_AHEAD);
+        },
+      );
+      await fc.assert(property, { numRuns });
     });
   }
 });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { sleep } from "../src/abort.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
@@ -315,7 +315,7 @@ describe("spot checks of long tasks", () => {
     const whole = (max) => fc.integer({ min: 1, max });
     const shapes = fc.record({ tasks: whole(40), batchSize: whole(5), threads: whole(4), seconds: whole(3) });
     const ways = fc.record({ workers: whole(6), oneIn: whole(3), forge: fc.constantFrom(forged, lazy) });
-    const property = fc.asyncProperty(shapes, ways, fc.boolean(), async (shape, { workers, oneIn, forge }, wait) => {
+    const property = fc.property(shapes, ways, fc.boolean(), async (shape, { workers, oneIn, forge }, wait) => {
       await start(shape, { wait, share: 0.1 });
       job.work({ workers, forge: (one, task, worker) => (worker === 0 && task % oneIn === 0 ? forge(one) : one) });
       for (let rounds = 0; job.completeAt === undefined && rounds < 100; rounds++) await pass(5);

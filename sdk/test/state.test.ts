@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeCall } from "../src/client/read.ts";
 import {
   type BatchState,
@@ -51,7 +51,7 @@ describe("a job's state by its events", function () {
     const reached = new Set<string>();
     const missing = () => [...CALLS, ...STATUSES].filter((name) => !reached.has(name));
     const all = fc.array(deeds(fc), { minLength: DEEDS, maxLength: DEEDS });
-    for (const [count, history] of fc.sample(all, HISTORIES.max).entries()) {
+    for (const [count, history] of (await fc.sample(all, HISTORIES.max)).entries()) {
       if (count >= HISTORIES.min && missing().length === 0) break;
       const world = await History.start();
       try {

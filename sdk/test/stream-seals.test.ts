@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Wallet, ZeroHash } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CHANNEL_LIMITS, describeSeal, sealedTasksIn } from "../src/mailbox/channel-protocol.ts";
 import { nextSeal, SEAL_MS } from "../src/requester/streams/schedule.ts";
 import { streamSalt } from "../src/requester/track/stream-link.ts";
@@ -12,7 +12,7 @@ const finishedTask = (index: number, holder: number, age: number) => ({
 });
 
 describe("the seals of a task stream", () => {
-  it("take every result once and in time, in batches that one worker has", () => {
+  it("take every result once and in time, in batches that one worker has", async () => {
     const results = fc.array(fc.tuple(fc.nat(3), fc.nat(1.1 * SEAL_MS)), { maxLength: 900, size: "max" });
     const property = fc.property(results, fc.boolean(), (drawn, isLast) => {
       const left = new Set(drawn.map(([holder, age], index) => finishedTask(index, holder, age)));
@@ -27,7 +27,7 @@ describe("the seals of a task stream", () => {
       expect([...left].filter(({ age }) => isLast || age >= SEAL_MS)).to.deep.equal([]);
       expect(left.size).to.be.below(CHANNEL_LIMITS.sealTasks);
     });
-    fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
   });
 
   it("have one batch for each worker at a steady rate", () => {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CON, con } from "../src/index.ts";
 import { mayLack, topUpAmount } from "../src/transactions/top-up-amount.ts";
 
@@ -19,7 +19,7 @@ describe("what is exchanged for gas", () => {
     expect(topUpAmount(need(0n, con("3")), con("2"))).to.equal(0n);
   });
 
-  it("is never more than is spare, pays for a usual transaction, and is not repeated for nothing", () => {
+  it("is never more than is spare, pays for a usual transaction, and is not repeated for nothing", async () => {
     const wei = fc.nat(20).chain((digits) => fc.bigInt(0n, 10n ** BigInt(digits)));
     const property = fc.property(wei, wei, wei, fc.bigInt(1n, 10n ** 11n), (coins, value, spare, fee) => {
       const amount = topUpAmount(need(coins, value, fee), spare);
@@ -28,6 +28,6 @@ describe("what is exchanged for gas", () => {
       expect(coins + amount >= usual).to.equal(coins + spare >= usual);
       if (coins >= usual && amount > 0n) expect(mayLack(need(coins + amount, value, fee))).to.equal(false);
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   });
 });

@@ -15,7 +15,7 @@ import {
 import { outputsHead, readFile, storedRoot } from "@conun/sdk/storage/parts";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeOutputsHead } from "../../sdk/src/storage/outputs/head.ts";
 import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
 import { Dag } from "./dags.ts";
@@ -98,7 +98,7 @@ describe("storage fuzzing: parsers", () => {
   for (const [name, [parse, inputs]] of Object.entries(parsers)) {
     it(`throw only storage errors for ${name}`, async () => {
       await fc.assert(
-        fc.asyncProperty(inputs, async (bytes) => void (await typed(() => parse(bytes)))),
+        fc.property(inputs, async (bytes) => void (await typed(() => parse(bytes)))),
         { numRuns: 400 },
       );
     });
@@ -106,7 +106,7 @@ describe("storage fuzzing: parsers", () => {
 
   it("throw only storage errors for bundle summaries", async () => {
     const heads = damaged(await outputsHead(BUNDLE));
-    await fc.assert(fc.asyncProperty(heads, async (bytes) => void (await typed(() => decodeOutputsHead(bytes)))));
+    await fc.assert(fc.property(heads, async (bytes) => void (await typed(() => decodeOutputsHead(bytes)))));
   });
 
   it("agree on a bundle in memory and in storage, which is read at most twice", async () => {
@@ -121,7 +121,7 @@ describe("storage fuzzing: parsers", () => {
       expect(await typed(() => storedRoot(bytes.length, part))).to.equal(root);
       expect(read).to.be.at.most(24 + 2 * bytes.length);
     };
-    await fc.assert(fc.asyncProperty(damaged(BUNDLE), agree), { numRuns: 500 });
+    await fc.assert(fc.property(damaged(BUNDLE), agree), { numRuns: 500 });
   });
 
   it("read a file with a damaged root in a few blocks, or refuse it", async () => {
@@ -134,7 +134,7 @@ describe("storage fuzzing: parsers", () => {
       await typed(() => readFile(`${cid}`, get));
       expect(fetched).to.be.at.most(6);
     };
-    await fc.assert(fc.asyncProperty(damaged(dag.blocks.get(`${cid}`)), isBounded), { numRuns: 400 });
+    await fc.assert(fc.property(damaged(dag.blocks.get(`${cid}`)), isBounded), { numRuns: 400 });
   });
 
   it("stop at the first of many bad entries, and parse no JSON with millions of values", async () => {
@@ -198,7 +198,7 @@ describe("storage fuzzing: request bodies", () => {
         expect(response.ok || isStorageErrorCode(error.code)).to.equal(true);
         expect(warnings).to.deep.equal([]);
       };
-      await fc.assert(fc.asyncProperty(bodiesOf(valid), isTyped), { numRuns: name === "inputs" ? 250 : 80 });
+      await fc.assert(fc.property(bodiesOf(valid), isTyped), { numRuns: name === "inputs" ? 250 : 80 });
     });
   }
 });

@@ -1,6 +1,6 @@
 import { type HeldLease, LEASE_SECONDS, type LeaseRequest, MAILBOX_LIMITS } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { GRACE_SECONDS, LeaseBook } from "../src/mailbox/lease-book.ts";
 import { LEAD_SECONDS, PATIENCE_SECONDS } from "../src/mailbox/turns.ts";
 
@@ -88,7 +88,7 @@ describe("a lease book", () => {
     expect(ask("c", BATCHES)).to.deep.equal([3, 5]);
   });
 
-  it("grants a batch to one worker, repeats it on one more, takes one result and loses none", () => {
+  it("grants a batch to one worker, repeats it on one more, takes one result and loses none", async () => {
     const step = fc.record({
       seat: fc.nat(2),
       act: fc.constantFrom("ask", "ask", "repeat", "repeat", "finish", "finish", "drop", "die", "restart"),
@@ -127,7 +127,7 @@ describe("a lease book", () => {
       scene.report(workers[0], { count: BATCHES, free });
       for (let batch = 0; batch < BATCHES; batch++) expect(statesOf(batch), `batch ${batch}`).not.to.be.empty;
     });
-    fc.assert(holds, { numRuns: 400 });
+    await fc.assert(holds, { numRuns: 400 });
     expect(repeated).to.be.above(0);
   });
 

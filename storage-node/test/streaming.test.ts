@@ -3,7 +3,7 @@ import { bundleTree, encodeOutputsBundle, fetchReceipt, httpStorage, leavesOf } 
 import { openFile, outputsHead, readFile, storedRoot } from "@conun/sdk/storage/parts";
 import { concat, toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeOutputsHead } from "../../sdk/src/storage/outputs/head.ts";
 import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
 import { Dag, MIB } from "./dags.ts";
@@ -42,7 +42,7 @@ describe("storage: reading a file", () => {
       ),
     }));
     const flat = (one) => (one instanceof Uint8Array ? one : concat([one.data, ...one.below.map(flat)]));
-    const ranges = fc.asyncProperty(tree, fc.nat(60), fc.nat(200), async (shape, offset, length) => {
+    const ranges = fc.property(tree, fc.nat(60), fc.nat(200), async (shape, offset, length) => {
       const dag = new Dag();
       const build = async (one) =>
         one instanceof Uint8Array ? dag.leaf(one) : dag.node(await Promise.all(one.below.map(build)), one.data);

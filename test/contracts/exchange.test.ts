@@ -2,7 +2,7 @@ import { coinExchangeAbi, conunTokenAbi } from "@conun/contracts";
 import { artifactOf, SUPPLY } from "@conun/contracts/deploy";
 import { expect } from "chai";
 import { concat, Interface, MaxUint256, Signature, toQuantity, Wallet, ZeroAddress } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { At, type Chain, Refusal, startChain } from "./lib/chain.ts";
 
 const HELD = 1_000n;
@@ -81,7 +81,7 @@ describe("CoinExchange", () => {
     const kind = fc.constantFrom("toCoins", "permit", "toCon", "payment");
     const step = fc.record({ kind, from: who, other: who, amount: fc.bigInt(0n, HELD + 100n) });
     const seen = new Set<string>();
-    const property = fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 12, maxLength: 12 }), async (steps) => {
       await reset();
       const books = new Map(wallets.map(({ address }) => [address, { con: HELD, coins: 0n }]));
       const of = ({ address }: Wallet) => books.get(address) as { con: bigint; coins: bigint };

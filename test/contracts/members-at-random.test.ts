@@ -1,7 +1,7 @@
 // Members vote, come, go and fail at random, several times in a block; the rules are in test/PROPERTIES.md.
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type At, type Chain, type Log, type Receipt, Refusal, startChain } from "./lib/chain.ts";
 import { deployMembers, keyOf, type Motion, motion, profileOf, seatsOf, Validators, vote } from "./lib/members.ts";
 
@@ -191,7 +191,7 @@ describe("members at random", () => {
     const chain = await startChain({ accounts: PEOPLE, hardfork: "osaka" });
     const seen: Seen = { passed: 0, came: 0, went: 0, waited: 0, several: 0 };
     const steps = fc.array(step, { minLength: 40, maxLength: 40 });
-    const episode = fc.asyncProperty(fc.constantFrom(1, 2, 4, 4, 5, 7), steps, async (size, steps) => {
+    const episode = fc.property(fc.constantFrom(1, 2, 4, 4, 5, 7), steps, async (size, steps) => {
       const founders = chain.accounts.slice(0, size);
       const members = await deployMembers(chain, founders);
       const { timestamp } = await chain.request<{ timestamp: string }>("eth_getBlockByNumber", "latest", false);
@@ -199,7 +199,9 @@ describe("members at random", () => {
       for (const one of steps) await played.play(one);
       await played.finish();
     });
-    await fc.assert(episode, { numRuns: EPISODES, endOnFailure: true, unbiased: true }).finally(() => chain.close());
+    await fc
+      .assert(episode, { numRuns: EPISODES, endOnFailure: true, plugins: [fc.unbiased()] })
+      .finally(() => chain.close());
     // With other seeds a short run may meet less.
     if (process.env.CONUN_SEED === undefined)
       for (const [what, times] of Object.entries(seen)) expect(times, what).to.be.above(0);

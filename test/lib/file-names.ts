@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const TEXTS = [
   ...["a", "A", "b", ".txt", ".tar.gz", "chr1:1-100", "C:", "\\", "..\\", "\n", "\x1b[2J", "\x7f", "\u009b", "\u202e"],

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /**
  * Property tests start from one seed, so that a run can be repeated and a change is judged by what it changed. The

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { keccak_256 } from "@noble/hashes/sha3.js";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { hashItems, reduceLevels } from "../src/hash/bulk.ts";
 import { scalarKernel, vectorKernel } from "../src/hash/kernel.ts";
 import { hex, noise } from "./lib/reference.ts";
@@ -18,8 +18,8 @@ describe("hash: bulk keccak", () => {
     }
   });
 
-  it("agrees with noble on any content and across passes", () => {
-    fc.assert(
+  it("agrees with noble on any content and across passes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 64, maxLength: 64 }), (pair) => {
         expect(hex(reduceLevels(pair, 1))).to.equal(hex(keccak_256(pair)));
       }),

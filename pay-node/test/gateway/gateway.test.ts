@@ -106,9 +106,9 @@ describe("a gateway", function () {
 
     it("answers mutated requests and payment headers without a failure of its own", async () => {
       const valid = { ...PRIMES, outputBytes: 100, inputs: ["1", { args: ["a"], seed: 1, stdinBase64: "AAAA" }] };
-      for (const { mutant } of mutationsOf(valid, 100))
+      for (const { mutant } of await mutationsOf(valid, 100))
         ok([400, 402, 404].includes((await unpaid(mutant, "map")).status));
-      for (const header of garbage(20)) {
+      for (const header of await garbage(20)) {
         equal((await fetch(`${gateway.url}/run`, post(RUN, { "payment-signature": header }))).status, 402);
       }
       equal((await unpaid({ ...RUN, input: `\\"${"[".repeat(2000)}` })).status, 402);

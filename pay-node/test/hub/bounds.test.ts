@@ -54,7 +54,7 @@ describe("a hub and strangers", function () {
     const [{ purse }, { till }] = await Promise.all([shop.customer(), shop.merchant()]);
     const order = await till.order({ amount: con("1") });
     const valid = { order: order.code, payment: (await purse.sign(order)).code };
-    for (const { mutant } of mutationsOf(valid, 200)) {
+    for (const { mutant } of await mutationsOf(valid, 200)) {
       const { status, code } = await post("/payments", mutant);
       ok(status >= 400 && status < 500, `${status} ${code} for ${JSON.stringify(mutant)}`);
     }
@@ -62,7 +62,7 @@ describe("a hub and strangers", function () {
     const fields = decodePayment(valid.payment);
     const texts = { ...fields, ceiling: `${fields.ceiling}` };
     let encoded = 0;
-    for (const { mutant } of mutationsOf(texts, 200)) {
+    for (const { mutant } of await mutationsOf(texts, 200)) {
       const payment = await Promise.try(() => encodePayment({ ...mutant, ceiling: BigInt(mutant.ceiling) })).catch(
         () => valid.payment,
       );
@@ -89,13 +89,13 @@ describe("a hub and strangers", function () {
     const gas = await gasOf(async () => {
       for (const path of ["/purse/deposit", "/purse/sync", "/till/sync"]) {
         const [valid, headers] = sent.get(path) ?? [];
-        for (const { mutant } of mutationsOf(valid, 30)) {
+        for (const { mutant } of await mutationsOf(valid, 30)) {
           const { status } = await post(path, mutant, headers);
           ok(status >= 400 && status < 500, `${status} for ${path} ${JSON.stringify(mutant)}`);
         }
       }
     });
-    for (const authorization of garbage(10).flatMap((text) => [`Device ${text}`, `Wallet ${text}`])) {
+    for (const authorization of (await garbage(10)).flatMap((text) => [`Device ${text}`, `Wallet ${text}`])) {
       equal((await post("/till/sync", sent.get("/till/sync")?.[0], { authorization })).code, "PAY_DENIED");
     }
     deepEqual([gas, shop.events.filter(({ type }) => type === "problem")], [[], []]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 type Path = readonly string[];
 
@@ -39,7 +39,7 @@ export const withTypo = (text: string) =>
   });
 
 /** Seeded copies of a valid message, each with one field changed or removed. */
-export function mutationsOf<T>(valid: T, numRuns: number): { path: Path; mutant: T }[] {
+export async function mutationsOf<T>(valid: T, numRuns: number): Promise<{ path: Path; mutant: T }[]> {
   const mutation = fc.constantFrom(...pathsOf(valid)).chain((path) => {
     const old = valueAt(valid, path);
     const near = typeof old === "string" && old !== "" ? withTypo(old) : fc.nat();
@@ -50,7 +50,7 @@ export function mutationsOf<T>(valid: T, numRuns: number): { path: Path; mutant:
     );
     return value.filter((one) => JSON.stringify(one) !== JSON.stringify(old)).map((one) => ({ path, one }));
   });
-  return fc.sample(mutation, { numRuns, unbiased: true }).map(({ path, one }) => {
+  return (await fc.sample(fc.noBias(mutation), numRuns)).map(({ path, one }) => {
     const mutant = structuredClone(valid);
     Object(valueAt(mutant, path.slice(0, -1)))[path.at(-1) as string] = one;
     return { path, mutant };
@@ -58,7 +58,7 @@ export function mutationsOf<T>(valid: T, numRuns: number): { path: Path; mutant:
 }
 
 /** Seeded header values that are no message at all: text, and base64 of bytes and of JSON. */
-export function garbage(numRuns: number): string[] {
+export function garbage(numRuns: number): Promise<string[]> {
   const base64 = (data: string | Uint8Array) => Buffer.from(data).toString("base64");
   const text = fc.string({ unit: "grapheme-ascii" });
   return fc.sample(fc.oneof(text, fc.uint8Array().map(base64), fc.json().map(base64)), numRuns);

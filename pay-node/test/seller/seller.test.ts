@@ -217,14 +217,14 @@ describe("a seller", function () {
       for (const payment of messages) {
         const { scheme, network, asset, amount } = payment.accepted;
         const signed = { x402Version: 2, accepted: { scheme, network, asset, amount }, payload: payment.payload };
-        for (const { path, mutant } of mutationsOf(signed, 80)) {
+        for (const { path, mutant } of await mutationsOf(signed, 80)) {
           if (meansTheSame(valueAt(mutant, path), valueAt(signed, path))) continue;
           const accepted = typeof mutant.accepted === "object" && { ...mutant.accepted, extra: payment.accepted.extra };
           const answer = await hold({ ...mutant, accepted } as PaymentPayload);
           equal((answer as Response).status, 402, `${path.join(".")} = ${JSON.stringify(valueAt(mutant, path))}`);
         }
       }
-      for (const header of garbage(20))
+      for (const header of await garbage(20))
         asked(await seller.hold(new Request(URL, { headers: { "payment-signature": header } }), terms));
       deepEqual([seller.takings(), statSync(join(seller.folder, "seller.sqlite-wal")).mtimeMs], before);
       for (const payment of messages) await ((await hold(payment)) as Held).giveBack();

@@ -133,7 +133,7 @@ describe("a shop, to x402's own client", function () {
     const before = process.memoryUsage().arrayBuffers;
     const unread = await Promise.all(Array.from({ length: 33 }, () => ask("192.0.2.1")));
     unread.push(await ask("192.0.2.2"));
-    for (const header of garbage(40))
+    for (const header of await garbage(40))
       equal(
         (await fetch(at("gig"), { headers: { "payment-signature": header, range: header, cookie: header } })).status,
         402,

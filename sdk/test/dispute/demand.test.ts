@@ -15,7 +15,7 @@ import {
 } from "@conun/vm";
 import { expect } from "chai";
 import { AbiCoder, id, keccak256 } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type Answer,
   answerCode,
@@ -102,8 +102,8 @@ describe("disputes: demands", () => {
     expect(demandId(5, resolver, asked("input", 4, 6))).to.equal(hash);
   });
 
-  it("every chunk of every output and input is shown, and nothing but it", () => {
-    fc.assert(
+  it("every chunk of every output and input is shown, and nothing but it", async () => {
+    await fc.assert(
       fc.property(size, fc.nat({ max: 7 }), fc.nat({ max: 6 }), (length, position, index) => {
         const holder = held([1, length, 40, 0, length], length);
         const { outputs, leaves, tree, regions, spec, revealed, path } = holder;
@@ -127,7 +127,7 @@ describe("disputes: demands", () => {
     );
   });
 
-  it("whatever is changed of an answer, it is none", () => {
+  it("whatever is changed of an answer, it is none", async () => {
     const { outputs, leaves, tree, spec, revealed } = held([1, 9_000, 40, 0, 5], 64);
     const demand = asked("output", 1, 1);
     const answer = answerOutput(tree, leaves, 1, outputs[1] as Uint8Array, 1);
@@ -153,7 +153,7 @@ describe("disputes: demands", () => {
       (n) => leaf({ outputLength: BigInt(n % 9_000) }),
       (n) => leaf({ outputRoot: flip(answer.leaf.outputRoot, n) }),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...changes), fc.nat(), (change, n) => {
         expect(checkAnswer(demand, spec, revealed, { ...answer, ...change(n) })).to.equal(undefined);
       }),
@@ -184,8 +184,8 @@ describe("disputes: demands", () => {
     }
   });
 
-  it("answers about outputs lead to what is wrong in a withheld tree", () => {
-    fc.assert(
+  it("answers about outputs lead to what is wrong in a withheld tree", async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: COUNT - 1 }), (wrong) => {
         const { leaves, tree, spec } = held([1, 2, 3, 4, 5], 64);
         const lies = leaves.map((leaf, i) => (i === wrong ? { ...leaf, code: 77 } : leaf));

@@ -1,7 +1,7 @@
 import { keccak, type ResultLeaf, resultLeafHash, resultTree, TRACE_STEPS, toHex, treeDepth } from "@conun/vm";
 import { expect } from "chai";
 import { AbiCoder, id, keccak256, TypedDataEncoder, verifyTypedData, Wallet } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { firstWrong, leafNode, locate, type ShownPath } from "../../src/dispute/game/locate.ts";
 import { midpointRoot, pickHolds, pickOf } from "../../src/dispute/game/midpoints.ts";
 import { leafFields } from "../../src/dispute/game/opening.ts";
@@ -25,8 +25,8 @@ describe("disputes: formats", () => {
     expect(() => partsOf(7)).to.throw(RangeError);
   });
 
-  it("the clock word, both ways", () => {
-    fc.assert(
+  it("the clock word, both ways", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           state: fc.constantFrom(...GAME_STATES),
@@ -110,8 +110,8 @@ describe("disputes: finding the wrong position", () => {
     return { taskIndex, kind: "halted", code, outputRoot: keccak(Uint8Array.of(1)), outputLength: 1, steps };
   };
 
-  it("of a withheld tree, padding included, with no more paths than it has levels and one", () => {
-    fc.assert(
+  it("of a withheld tree, padding included, with no more paths than it has levels and one", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 40 }),
         fc.array(fc.tuple(fc.nat(63), fc.nat(5)), { minLength: 1, maxLength: 4 }),

@@ -1,6 +1,6 @@
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pickOf } from "../../src/dispute/game/midpoints.ts";
 import { MOVE_GAS } from "../../src/dispute/game/play.ts";
 import { midpointSteps, partsOf, ROUNDS } from "../../src/dispute/game/rounds.ts";
@@ -82,7 +82,7 @@ describe("disputes: the honest side wins", function () {
 
   it("a challenger of a wrong position, against every defender", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         tasks,
         fc.nat(),
         lie,
@@ -142,7 +142,7 @@ describe("disputes: the honest side wins", function () {
 
   it("a defender of a right result with the coins of one opening, against any number of challengers", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         tasks,
         fc.array(fc.record({ at: fc.nat(7), choices: fc.array(choice, { minLength: 10, maxLength: 10 }) }), {
           minLength: 1,

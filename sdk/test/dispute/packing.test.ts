@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { cheapestForm, pack } from "../../src/dispute/game/packing.ts";
 import { compiled } from "../../src/protocol/abi/contracts.ts";
 import type { Hex } from "../../src/protocol/primitives.ts";
@@ -24,10 +24,10 @@ function unpack(packed: Hex): string {
 const word = (value: bigint): string => value.toString(16).padStart(64, "0");
 
 describe("disputes: packed calls", () => {
-  it("stand for the call, with runs of any length", () => {
+  it("stand for the call, with runs of any length", async () => {
     const bits = fc.constantFrom(0n, 8n, 160n, 248n, 256n);
     const run = fc.tuple(bits, fc.integer({ min: 1, max: 300 }), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(run, { maxLength: 6 }), (runs) => {
         const words = runs.flatMap(([size, length, differ]) =>
           Array.from({ length }, (_, i) => word(BigInt.asUintN(Number(size), differ ? -1n - BigInt(i) : -1n))),

@@ -1,6 +1,6 @@
 import { deepEqual, equal, ok, throws } from "node:assert/strict";
 import { getAddress, hexlify, SigningKey, TypedDataEncoder } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Address, Hex } from "../../src/index.ts";
 import {
   decodeGuarantee,
@@ -46,8 +46,8 @@ const TEA = {
 };
 
 describe("codes of payments", () => {
-  it("are read as they were written, an order also from its link", () => {
-    fc.assert(
+  it("are read as they were written, an order also from its link", async () => {
+    await fc.assert(
       fc.property(terms, payment, guarantee, (given, paid, promised) => {
         const order = makeOrder(given, SECRET);
         deepEqual(order, { ...order, ...given });
@@ -61,9 +61,9 @@ describe("codes of payments", () => {
     );
   });
 
-  it("have one spelling: a changed one is refused, or says something else", () => {
+  it("have one spelling: a changed one is refused, or says something else", async () => {
     const edit = fc.tuple(fc.nat(), fc.nat(2), fc.string({ maxLength: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(terms, payment, edit, (given, paid, [at, cut, put]) => {
         const check = (code: string, read: (code: string) => object): void => {
           const place = at % (code.length + 1);
@@ -113,8 +113,8 @@ describe("codes of payments", () => {
     equal(`${order.id} ${order.stamp}`, "0xb8d39c1a25f1da4c27d0ca652db2625d 0x87f2d2a08116fe18");
   });
 
-  it("are hashed as a wallet hashes typed data", () => {
-    fc.assert(
+  it("are hashed as a wallet hashes typed data", async () => {
+    await fc.assert(
       fc.property(terms, hex(32), (given, id) => {
         const venue = { chainId: 8453, lines: SOMEBODY };
         const refund = refundMessage(venue, id, { id, to: given.merchant, amount: given.amount });

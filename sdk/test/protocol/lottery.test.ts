@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { AbiCoder, keccak256, toBeHex } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Hex } from "../../src/index.ts";
 import { drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY } from "../../src/protocol/lottery.ts";
 import "../../../test/lib/seed.ts";
@@ -28,8 +28,8 @@ function mayClaim({ seed, jobId, owner, stake, total, age }: Lottery, batch: big
 }
 
 describe("the lottery", () => {
-  it("draws as the contracts do", () => {
-    fc.assert(
+  it("draws as the contracts do", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           age: fc.integer({ min: 1, max: 63 }),

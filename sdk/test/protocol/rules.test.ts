@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { AbiCoder, id, keccak256, toBeHex } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AssignmentState, AssignmentStatus, BatchState, Hex, JobId, JobSpec } from "../../src/index.ts";
 import { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "../../src/protocol/audits.ts";
 import { isBarred, untouched } from "../../src/protocol/batch.ts";
@@ -87,9 +87,9 @@ describe("protocol: the market's rules", () => {
     expect(isBarred({ assignments: [turn(0, "expired")] }, NOBODY)).to.equal(false);
   });
 
-  it("draws audits as the contracts do, and never less often than the rate that can hold", () => {
+  it("draws audits as the contracts do, and never less often than the rate that can hold", async () => {
     const word = fc.bigInt(0n, 2n ** 256n - 1n).map((value) => toBeHex(value, 32) as Hex);
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, fc.bigInt(0n, 2n ** 64n - 1n), fc.nat(1_000_000), (seed, jobId, batch, rate) => {
         const types = ["bytes32", "bytes32", "bytes32", "uint256"];
         const values = [id("conun/v1/audit"), seed, jobId, batch];

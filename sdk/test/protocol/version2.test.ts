@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AssignmentState, Hex, JobSpec } from "../../src/index.ts";
 import {
   backupAttempt,
@@ -22,9 +22,9 @@ const VERSION_1 = { ...SPEC, extension: encodeExtension({}) };
 const QUORUM = { ...SPEC, resolver: NOBODY };
 
 describe("protocol: specifications of version 2", () => {
-  it("packs the extension as the market reads it", () => {
+  it("packs the extension as the market reads it", async () => {
     const field = fc.integer({ min: 0, max: 2 ** 32 - 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         field,
         field,

@@ -1,6 +1,6 @@
 import { inputRegion, keccak, RESULT_KINDS, type ResultKind, resultTree, toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeInputsChunk, encodeInputsChunk } from "../../src/storage/codec/inputs-chunk.ts";
 import {
   decodeInputsIndex,
@@ -45,8 +45,8 @@ function damaged(bytes: Uint8Array, { at, to, cut, extend }: { at: number; to: n
 describe("storage: chunks of inputs", () => {
   const regions = fc.array(fc.uint8Array({ maxLength: 200 }), { maxLength: 40 });
 
-  it("come back as they were", () => {
-    fc.assert(
+  it("come back as they were", async () => {
+    await fc.assert(
       fc.property(regions, (given) => {
         expect(decodeInputsChunk(encodeInputsChunk(given)).map((x) => [...x])).to.deep.equal(given.map((x) => [...x]));
       }),
@@ -58,8 +58,8 @@ describe("storage: chunks of inputs", () => {
     expect([...chunk]).to.deep.equal([2, 0, 0, 0, 3, 0, 0, 0, 1, 0, 0, 0, 1, 2, 3, 9]);
   });
 
-  it("have one encoding: what is decoded encodes to the same bytes", () => {
-    fc.assert(
+  it("have one encoding: what is decoded encodes to the same bytes", async () => {
+    await fc.assert(
       fc.property(regions, damage, (given, how) => {
         const bytes = damaged(encodeInputsChunk(given), how);
         let decoded: Uint8Array[];
@@ -74,12 +74,12 @@ describe("storage: chunks of inputs", () => {
     );
   });
 
-  it("are refused when lengths lie, before anything is allocated for them", () => {
+  it("are refused when lengths lie, before anything is allocated for them", async () => {
     corrupt(() => decodeInputsChunk(new Uint8Array(3)));
     corrupt(() => decodeInputsChunk(Uint8Array.of(255, 255, 255, 255)));
     corrupt(() => decodeInputsChunk(Uint8Array.of(1, 0, 0, 0, 255, 255, 255, 255)));
     corrupt(() => decodeInputsChunk(Uint8Array.of(1, 0, 0, 0, 1, 0, 0, 0, 7, 7)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => survives(decodeInputsChunk, bytes)),
       {
         numRuns: 2000,
@@ -100,8 +100,8 @@ describe("storage: bundles of outputs", () => {
     results: fc.array(result, { minLength: 1, maxLength: 20 }),
   });
 
-  it("come back as they were, with the leaves that they hash to", () => {
-    fc.assert(
+  it("come back as they were, with the leaves that they hash to", async () => {
+    await fc.assert(
       fc.property(bundle, (given) => {
         const decoded = decodeOutputsBundle(encodeOutputsBundle(given));
         expect(decoded.firstTask).to.equal(given.firstTask);
@@ -121,8 +121,8 @@ describe("storage: bundles of outputs", () => {
     expect(Buffer.from(bytes).toString("hex")).to.equal(`${hex}01060000000100000000000000030000000000000041`);
   });
 
-  it("have one encoding, and never make the decoder fail otherwise than with a StorageError", () => {
-    fc.assert(
+  it("have one encoding, and never make the decoder fail otherwise than with a StorageError", async () => {
+    await fc.assert(
       fc.property(bundle, damage, (given, how) => {
         const bytes = damaged(encodeOutputsBundle(given), how);
         let decoded: OutputsBundle;
@@ -253,16 +253,16 @@ describe("storage: manifests", () => {
     for (const value of bad) corrupt(() => decodeInputsIndex(text(value)));
   });
 
-  it("never make the decoder fail otherwise than with a StorageError", () => {
+  it("never make the decoder fail otherwise than with a StorageError", async () => {
     const encoded = [encodeJobManifest(manifest), encodeInputsIndex(index)];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...encoded), damage, (bytes, how) => {
         survives(decodeJobManifest, damaged(bytes, how));
         survives(decodeInputsIndex, damaged(bytes, how));
       }),
       { numRuns: 1000 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         survives(decodeJobManifest, text(value));
         survives(decodeInputsIndex, text(value));

@@ -9,7 +9,7 @@ import {
   verifyTask,
 } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CID } from "multiformats/cid";
 import { readFile } from "../../src/storage/blocks/read-file.ts";
 import { contentCid, writeFile } from "../../src/storage/blocks/write-file.ts";
@@ -177,9 +177,9 @@ describe("storage: inputs of a job", () => {
     expect(seen.at(-1)).to.equal(50);
   });
 
-  it("are cut so that no chunk is too large, however much they differ", () => {
+  it("are cut so that no chunk is too large, however much they differ", async () => {
     const size = fc.oneof(fc.integer({ min: 64, max: 300 }), fc.integer({ min: 64, max: 2 ** 27 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(size, { minLength: 1, maxLength: 300 }), (sizes) => {
         const plan = new ChunkPlan();
         for (const bytes of sizes) plan.add(bytes);
@@ -388,7 +388,7 @@ describe("storage: hostile files", () => {
     const { cid: text } = await writeFile(noise(3 * 2 ** 20, 1), put);
     const root = CID.parse(text);
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), fc.nat(255), async (bytes, at) => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(255), async (bytes, at) => {
         const good = store.get(text) as Uint8Array;
         const damaged = good.slice();
         damaged.set(bytes.subarray(0, Math.max(0, damaged.length - at)), at % damaged.length);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CID } from "multiformats/cid";
 import { readFile } from "../../src/storage/blocks/read-file.ts";
 import { type BlockSource, fetchBlock, ProviderBook } from "../../src/storage/blocks/source.ts";
@@ -30,12 +30,12 @@ describe("storage: hints", () => {
     expect(parseManifestUri(`${cid} ${many}`).providers).to.have.length(16);
   });
 
-  it("are refused without a CID of a file, when absurdly long, and with places that cannot be", () => {
+  it("are refused without a CID of a file, when absurdly long, and with places that cannot be", async () => {
     const bad = ["", " ", "hello", `${"x".repeat(5000)}`, "bafyreigh2akiscaildc", `QmInvalid ${peer}`];
     for (const text of bad) expect(() => parseManifestUri(text)).to.throw(StorageError);
     expect(() => buildManifestUri({ cid, providers: ["with space"] })).to.throw(StorageError);
     expect(() => buildManifestUri({ cid, providers: ["http://a b"] })).to.throw(StorageError);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ maxLength: 300 }), (text) => {
         try {
           parseManifestUri(text);

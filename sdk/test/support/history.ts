@@ -2,7 +2,7 @@ import { conunTimelockAbi } from "@conun/contracts";
 import { resolverDecision } from "@conun/contracts/deploy";
 import { assignmentId, commitment, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
-import type fc from "fast-check";
+import type * as fc from "fast-check";
 import { At, Refusal } from "../../../test/contracts/lib/chain.ts";
 import { CON, endow, jobSpec, type Spec, type Stage, setStage, UNIT } from "../../../test/contracts/lib/stage.ts";
 import { encodeExtension } from "../../src/protocol/extension.ts";

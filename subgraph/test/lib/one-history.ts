@@ -15,7 +15,7 @@ import {
   workers,
 } from "@conun/sdk/history";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { chainTime, travel } from "../../../test/lib/dispute/time.ts";
 import type { Indexed } from "./indexed.ts";
 import { Crowd, markets, type Plan } from "./random-market.ts";
@@ -120,7 +120,7 @@ export class BothSources {
   async expectEqualOnRandomMarkets(runs: number, ...first: readonly (readonly Plan[])[]): Promise<void> {
     const { market } = this.#indexed;
     const crowd = await Crowd.gather(market);
-    const property = fc.asyncProperty(markets, async ({ plans, hours }) => {
+    const property = fc.property(markets, async ({ plans, hours }) => {
       const end = await crowd.begin(plans);
       await this.expectEqual(plans.length);
       await end();

@@ -27,7 +27,7 @@ import {
   withdraw,
 } from "@conun/sdk";
 import { toHex } from "@conun/vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stranger } from "../../../test/lib/dispute/affair.ts";
 import { Hand, type Said, type Seat } from "../../../test/lib/dispute/hand.ts";
 import { postProvable, WINDOW } from "../../../test/lib/dispute/stage.ts";

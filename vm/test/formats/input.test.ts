@@ -1,13 +1,13 @@
 import { FormatError, inputRegion, parseInputRegion, taskSeed, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const argument = fc.string({ unit: "grapheme" }).map((text) => text.replaceAll("\0", "").toWellFormed());
 
 describe("formats: input region", () => {
-  it("gives back what went in", () => {
+  it("gives back what went in", async () => {
     const seedArb = fc.uint8Array({ minLength: 32, maxLength: 32 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.array(argument), seedArb, (stdin, args, seed) => {
         const parsed = parseInputRegion(inputRegion({ stdin, args, seed }));
         expect(parsed.args).to.deep.equal(args);
@@ -32,12 +32,12 @@ describe("formats: input region", () => {
     }
   });
 
-  it("never crashes on arbitrary or truncated bytes", () => {
+  it("never crashes on arbitrary or truncated bytes", async () => {
     const region = inputRegion({ stdin: new Uint8Array(5), args: ["x"] });
     for (let length = 0; length < region.length; length++) {
       expect(() => parseInputRegion(region.subarray(0, length))).to.throw(FormatError);
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         try {
           parseInputRegion(bytes);

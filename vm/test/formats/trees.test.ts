@@ -13,7 +13,7 @@ import {
   verifyTask,
 } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { binaryRoot } from "../../src/trees/binary.ts";
 import * as ref from "../lib/reference.ts";
 
@@ -33,8 +33,8 @@ function* corruptions(bytes: Uint8Array): Generator<Uint8Array> {
 }
 
 describe("trees: binary and region trees", () => {
-  it("binaryRoot is the recursive definition at every depth and level", () => {
-    fc.assert(
+  it("binaryRoot is the recursive definition at every depth and level", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 70 }),
         fc.integer({ min: 0, max: 3 }),
@@ -54,9 +54,9 @@ describe("trees: binary and region trees", () => {
     same(binaryRoot(nodes, 16), ref.tree(split(nodes), 16));
   }).timeout(60_000);
 
-  it("roots of regions, one by one and together, are those of the reference", () => {
+  it("roots of regions, one by one and together, are those of the reference", async () => {
     const region = fc.uint8Array({ maxLength: 700 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(region, { maxLength: 12 }), (regions) => {
         const packed = inputRoots(regions);
         expect(packed.length).to.equal(32 * regions.length);
@@ -90,8 +90,8 @@ describe("trees: binary and region trees", () => {
 describe("trees: tasks", () => {
   const shape = fc.record({ taskCount: fc.integer({ min: 1, max: 200 }), chunkBits: fc.integer({ min: 0, max: 8 }) });
 
-  it("the streaming builder agrees with the reference however roots arrive", () => {
-    fc.assert(
+  it("the streaming builder agrees with the reference however roots arrive", async () => {
+    await fc.assert(
       fc.property(shape, fc.array(fc.integer({ min: 1, max: 50 })), ({ taskCount, chunkBits }, pieces) => {
         const chunkTasks = 2 ** chunkBits;
         const roots = ref.noise(taskCount, 32 * taskCount);
@@ -111,8 +111,8 @@ describe("trees: tasks", () => {
     );
   });
 
-  it("every task's path, made of one chunk and the chunk roots, verifies and no other index does", () => {
-    fc.assert(
+  it("every task's path, made of one chunk and the chunk roots, verifies and no other index does", async () => {
+    await fc.assert(
       fc.property(shape, fc.nat(), ({ taskCount, chunkBits }, pick) => {
         const chunkTasks = 2 ** chunkBits;
         const index = pick % taskCount;
@@ -195,8 +195,8 @@ const plain = (leaf: ResultLeaf): ref.Leaf => ({
 });
 
 describe("trees: results", () => {
-  it("roots, sums and paths are those of the reference", () => {
-    fc.assert(
+  it("roots, sums and paths are those of the reference", async () => {
+    await fc.assert(
       fc.property(leafArb(17), fc.nat(), (leaves, pick) => {
         const tree = resultTree(leaves);
         same(tree.root, ref.results(leaves.map(plain)));

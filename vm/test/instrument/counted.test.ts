@@ -1,6 +1,6 @@
 import { compileProgram, inputRegion, linkUnmetered, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { wat } from "../lib/programs.ts";
 
 const runner = new Runner();
@@ -106,11 +106,11 @@ const step = fc.oneof(fc.integer({ min: -3, max: 40 }), fc.constantFrom(MAX, MIN
 
 describe("instrument: counted loops", () => {
   for (const [name, loop] of Object.entries({ ...LOOPS, ...OTHERS })) {
-    it(`are paid to the round, wrapping or not: ${name}`, function () {
+    it(`are paid to the round, wrapping or not: ${name}`, async function () {
       this.timeout(20_000);
       const module = pin(rounds(loop)).module;
       const plain = linkUnmetered(rounds(loop)).module;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.tuple(number, number, step), (values) => {
           const ended = run(module, values);
           if (ended.kind === "halted") {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { taskFiles } from "@conun/vm/pack";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { javascriptHost, text } from "../lib/scripts.ts";
 
 const utf8 = new TextEncoder();
@@ -70,7 +70,7 @@ describe("files of packed programs", function () {
     return text(output).trimEnd();
   };
 
-  it("behave as Node's do on Linux, whatever is done to them", () => {
+  it("behave as Node's do on Linux, whatever is done to them", async () => {
     const action = fc.tuple(
       fc.constantFrom(...KINDS),
       fc.constantFrom(...NAMES),
@@ -78,7 +78,7 @@ describe("files of packed programs", function () {
       fc.integer({ min: 0, max: 40_000 }),
     );
     let number = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { minLength: 30, maxLength: 120 }), (actions) => {
         const root = join(folder, String(number++));
         const given = `const actions = ${JSON.stringify(actions)}; const root = `;

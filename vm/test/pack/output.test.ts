@@ -2,7 +2,7 @@ import { win32 } from "node:path";
 import { decodeName, encodeName, PORTABLE_NAMES, printableName, withAllowedNames } from "@conun/vm/internal";
 import { taskFiles } from "@conun/vm/pack";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { asOnWindows, linuxPaths } from "../../../test/lib/file-names.ts";
 import { volume } from "../../../test/lib/volume.ts";
 import { javascriptHost } from "../lib/scripts.ts";
@@ -106,7 +106,7 @@ describe("file names", function () {
     expect(portable(...cases.map(([given]) => given))).to.deep.equal(cases.map(([, local]) => local));
   });
 
-  it("keep their bytes, can be printed, and become distinct names that Windows and macOS accept", () => {
+  it("keep their bytes, can be printed, and become distinct names that Windows and macOS accept", async () => {
     const property = fc.property(linuxPaths, (raw) => {
       const paths = raw.map((path) => decodeName(Buffer.from(path, "latin1")));
       expect(paths.map((path) => Buffer.from(encodeName(path)).toString("latin1"))).to.deep.equal(raw);
@@ -121,6 +121,6 @@ describe("file names", function () {
       const entries = (some) => new Set(some.flatMap((path) => [path, path.split("/")[0]])).size;
       expect(entries(local.map((path) => path.normalize("NFC").toUpperCase()))).to.equal(entries(paths));
     });
-    fc.assert(property, { numRuns: volume(100, 1000) });
+    await fc.assert(property, { numRuns: volume(100, 1000) });
   });
 });

@@ -1,6 +1,6 @@
 import { compileProgram, inputRegion, pin, Runner, type TaskLimits, TrapReason, VmError } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as programs from "../lib/programs.ts";
 
 const limits: TaskLimits = { steps: 10n ** 8n, pages: 64, outputBytes: 1 << 20 };
@@ -14,9 +14,9 @@ function run(program: Uint8Array, region = nothing, changed: Partial<TaskLimits>
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString("latin1");
 
 describe("run: Runner", () => {
-  it("gives back what a program reads, for any bytes", () => {
+  it("gives back what a program reads, for any bytes", async () => {
     const echo = compileProgram(pin(programs.echo).module);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 20_000, size: "max" }),
         fc.array(fc.constantFrom("a", "bc")),

@@ -1,6 +1,6 @@
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { wat } from "../lib/programs.ts";
 
 const limits = { steps: 10n ** 9n, pages: 64, outputBytes: 1 << 20 };
@@ -56,8 +56,8 @@ function* stream(seed: Uint8Array): Generator<bigint> {
 }
 
 describe("shim: WASI", () => {
-  it("random_get gives the documented stream, for any seed and length", () => {
-    fc.assert(
+  it("random_get gives the documented stream, for any seed and length", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.nat(100), (seed, length) => {
         const program = call("random_get", ["i32", "i32"], [1024, length], length);
         const { errno, bytes } = answer(program, inputRegion({ stdin: new Uint8Array(0), seed }));

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { engine } from "../../src/engine.ts";
 import { validate } from "../../src/validate.ts";
 import { checkModule, openFunction } from "../../src/wasm/check.ts";
@@ -36,12 +36,12 @@ function agree(bytes: Uint8Array): void {
 }
 
 describe("wasm: decode and check", () => {
-  it("reports on 10,000 random byte strings without a crash", () => {
+  it("reports on 10,000 random byte strings without a crash", async () => {
     const random = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.uint8Array({ maxLength: 200 }).map((tail) => Uint8Array.from([...HEADER, ...tail])),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(random, (bytes) => {
         expect(validate(bytes).ok).to.equal(false);
         agree(bytes);
@@ -50,21 +50,21 @@ describe("wasm: decode and check", () => {
     );
   });
 
-  it("agrees with the engine on every truncation", () => {
+  it("agrees with the engine on every truncation", async () => {
     for (let length = 0; length <= floats.length; length++) agree(floats.subarray(0, length));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(kernels.length - 1), (length) => agree(kernels.subarray(0, length))),
       { numRuns: 200 },
     );
   });
 
-  it("agrees with the engine on modules with changed bytes", () => {
+  it("agrees with the engine on modules with changed bytes", async () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(0, 0x0b, 0x20, 0x40, 0x7f))), {
       minLength: 1,
       maxLength: 3,
     });
     const seen = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(floats, kernels), changes, (bytes, list) => {
         const changed = bytes.slice();
         for (const [at, value] of list) changed[at % changed.length] = value;
@@ -139,8 +139,8 @@ describe("wasm: decode and check", () => {
       .that.includes({ kind: "invalid", offset: bytes.length - 1 });
   });
 
-  it("reads what it writes: LEB128 of 32 and 64 bits", () => {
-    fc.assert(
+  it("reads what it writes: LEB128 of 32 and 64 bits", async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), fc.integer(), (wide, narrow) => {
         const writer = new Writer();
         const low = Number(BigInt.asIntN(32, wide));

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { workerError } from "../../src/errors.ts";
 import { Deque } from "../../src/fleet/deque.ts";
 import { Dispatcher, HandedBack, type Place } from "../../src/fleet/dispatcher.ts";
@@ -47,10 +47,10 @@ class TestPlace implements Place {
 describe("fleet: dispatcher", () => {
   it("every task is done and in its place, whatever machines come, leave, fail and are taken back", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 6 }),
         fc.integer({ min: 0, max: 60 }),
-        fc.infiniteStream(fc.integer({ min: 0, max: 9 })),
+        fc.iterator(fc.integer({ min: 0, max: 9 }), { minLength: Number.POSITIVE_INFINITY }),
         async (sizes, count, draws) => {
           const dispatcher = new Dispatcher();
           const draw = () => draws.next().value as number;
@@ -159,9 +159,9 @@ describe("fleet: dispatcher", () => {
     expect(dispatcher.waiting.length).to.equal(150_000);
   });
 
-  it("its queue keeps the order of an array", () => {
+  it("its queue keeps the order of an array", async () => {
     const operation = fc.constantFrom("push", "push", "push", "unshift", "shift", "remove", "removeAll");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(operation, fc.nat(20)), { minLength: 30 }), (steps) => {
         const deque = new Deque();
         let array = [];

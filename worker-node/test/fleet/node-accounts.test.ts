@@ -2,7 +2,7 @@ import { con, decodeJobSpec } from "@conun/sdk";
 import { DAY_MS, sum } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { getAddress, toBeHex } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { volume } from "../../../test/lib/volume.ts";
 import { NodeAccounts } from "../../src/fleet/public/accounts.ts";
 import { BURN_ADDRESS, totalOf } from "../../src/fleet/public/pay/balance.ts";
@@ -150,7 +150,7 @@ describe("the accounts of public nodes", () => {
     expect(open().store.payout.number).to.equal(1);
   });
 
-  it("conserve every wei through any history", () => {
+  it("conserve every wei through any history", async () => {
     const kinds = [
       "record",
       "record",
@@ -208,7 +208,9 @@ describe("the accounts of public nodes", () => {
         ),
       ).to.equal(owed + paid);
     };
-    fc.assert(fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), holds), { numRuns: volume(30, 1000) });
+    await fc.assert(fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), holds), {
+      numRuns: volume(30, 1000),
+    });
   });
 
   it("leave reimbursed gas to the coordinator, and never divide more than was paid", () => {

@@ -1,7 +1,7 @@
 import { con } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { checkRate } from "../../src/fleet/public/check-rules.ts";
 import { OwnWorkLimit } from "../../src/fleet/public/own-work-limit.ts";
@@ -32,9 +32,9 @@ describe("a public coordinator", function () {
   const isExcluded = (fleet, { address }) => fleet.accounts.standing(address).isExcluded;
   const forgesFirst = (task) => (task.index % 4n === 0n ? forgeryOf(task) : truthOf(task));
 
-  it("checks so often that a forgery forfeits, on average, what it can cost", () => {
+  it("checks so often that a forgery forfeits, on average, what it can cost", async () => {
     const wei = fc.bigInt(1n, con("10000"));
-    fc.assert(
+    await fc.assert(
       fc.property(wei, wei, fc.nat(), (stake, collateral, checksPassed) => {
         const rate = checkRate(stake, { collateral, checksPassed });
         expect(rate * Number(collateral + stake)).to.be.at.least(Number(stake) * (1 - 1e-9));

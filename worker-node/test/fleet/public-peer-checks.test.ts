@@ -1,7 +1,7 @@
 import { con } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { outlookText } from "../../src/commands/node-shown.ts";
 import { Backlog } from "../../src/fleet/public/backlog.ts";
@@ -55,7 +55,7 @@ describe("public nodes that check each other", function () {
     expect(Number((earned() - before) / TASK_PAY) / 0.85).to.be.within(1590, 1600);
   });
 
-  it("are drawn by collateral, and a third of it wins at most half of the draws whoever is available", () => {
+  it("are drawn by collateral, and a third of it wins at most half of the draws whoever is available", async () => {
     const candidate = fc.record({ collateral: fc.bigInt(0n, 1000n), isAvailable: fc.boolean() });
     const holds = (honest, parts, stake) => {
       const third = sum(honest.map(({ collateral }) => collateral)) / 2n;
@@ -69,7 +69,7 @@ describe("public nodes that check each other", function () {
       }
       expect(picks.includes(undefined) && draw.isCovered).to.equal(false);
     };
-    fc.assert(fc.property(fc.array(candidate), fc.integer({ min: 1, max: 5 }), fc.bigInt(1n, 300n), holds));
+    await fc.assert(fc.property(fc.array(candidate), fc.integer({ min: 1, max: 5 }), fc.bigInt(1n, 300n), holds));
     const nodes = [1n, 3n].map((collateral, node) => ({ node, collateral }));
     expect([0.24, 0.26].map((random) => new CheckerDraw(nodes, 0n, () => true).pick(random))).to.eql([0, 1]);
   });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseConfig } from "../../src/config/load.ts";
 import { isWithin, nextWithin, parseHours } from "../../src/idle/hours.ts";
 import type { Reading } from "../../src/idle/reading.ts";
@@ -70,10 +70,10 @@ describe("idle: hours", () => {
     expect(rules({ hours: "mon,tue 10:00-12:00, sat 9:00-10:00" }).hours).to.have.length(2);
   });
 
-  it("the next time lies within, and no minute before it does", () => {
+  it("the next time lies within, and no minute before it does", async () => {
     const clock = fc.tuple(fc.integer({ min: 0, max: 23 }), fc.integer({ min: 0, max: 59 }));
     const text = ([hour, minute]: readonly [number, number]) => `${hour}:${String(minute).padStart(2, "0")}`;
-    fc.assert(
+    await fc.assert(
       fc.property(
         clock,
         clock,

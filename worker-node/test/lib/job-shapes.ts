@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { batchCount, con, getJobState, getTerms, type JobId, type JobState } from "@conun/sdk";
 import { isHeld } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pino } from "pino";
 import { worstCaseOf } from "../../../sdk/src/requester/plan/cost.ts";
 import { createWorker } from "../../src/node.ts";
@@ -107,7 +107,7 @@ export function describeJobShapes(part: number): void {
     it("whatever its shape and whoever works on it; and each batch that nobody holds has somebody who will take it", async () => {
       const stage = opened();
       await fc.assert(
-        fc.asyncProperty(shapes, async ({ tasks, batches, seconds, held, natures }) => {
+        fc.property(shapes, async ({ tasks, batches, seconds, held, natures }) => {
           lines.length = 0;
           const batchSize = Math.ceil(tasks / batches);
           const count = Math.ceil(tasks / batchSize);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { LOCAL_CHAIN_ID } from "@conun/sdk";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { WorkerError } from "../../src/errors.ts";
 import { beginChain } from "../../src/store/chain-mark.ts";
 import { openDatabase, SCHEMA_VERSION } from "../../src/store/database.ts";
@@ -116,7 +116,7 @@ describe("what a journal holds", function () {
     it("refuses a second, different commitment for an assignment, for ever and for all of a group", async () => {
       const { database, close } = await place().open();
       const journal = new Journal(database);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.tuple(fc.nat(5), fc.integer({ min: 1, max: 3 })), { maxLength: 8 }), (pairs) => {
           const before = new Map(journal.all().map((one) => [one.assignment, one.commitment]));
           const group = pairs.map(([assignment, value]) => commitmentOf(assignment, value));

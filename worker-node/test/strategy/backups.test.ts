@@ -1,7 +1,7 @@
 import { con } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dueBackups, type JobTail } from "../../src/strategy/backups.ts";
 import { pickBatches, pickTakeovers } from "../../src/strategy/pick.ts";
 import { account, assignmentOf, batchOf, jobOf, SELF, word } from "../lib/samples.ts";
@@ -20,8 +20,8 @@ function tailOf(id: number, count: number, dead: number, now: number) {
 const backupsOf = (tail: JobTail) => tail.workers.map((self) => dueBackups(tail, self));
 
 describe("backups", () => {
-  it("give each overdue batch to one live worker, and no worker two", () => {
-    fc.assert(
+  it("give each overdue batch to one live worker, and no worker two", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 8 }), fc.nat(40), (id, dead, more) => {
         const all = backupsOf(tailOf(id, 2 * dead + more, dead, OVERDUE));
         expect(all.flat()).to.have.members(Array.from({ length: dead }, (_, n) => BigInt(n)));
@@ -36,8 +36,8 @@ describe("backups", () => {
     expect(times.map((now) => backupsOf(tailOf(1, 32, 1, now)).flat().length)).to.deep.equal([0, 1, 1, 2, 2, 3, 6]);
   });
 
-  it("begin at once for an offline worker, on one that is neither offline nor busy", () => {
-    fc.assert(
+  it("begin at once for an offline worker, on one that is neither offline nor busy", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (id) => {
         const offline = new Map([0, 2].map((n) => [workerOf(n).operator, 5]));
         const [, busy, , idle] = backupsOf({ ...tailOf(id, 4, 2, 5), offline });
@@ -46,8 +46,8 @@ describe("backups", () => {
     );
   });
 
-  it("count turns from when the free batches ran out, and pass over slow workers and those that just began a batch", () => {
-    fc.assert(
+  it("count turns from when the free batches ran out, and pass over slow workers and those that just began a batch", async () => {
+    await fc.assert(
       fc.property(fc.nat(), (id) => {
         const tail = { ...tailOf(id, 4, 1, 300), exhaustedAt: 290 };
         tail.records.set(workerOf(1).operator, { claimedAt: 0, took: 100 });

@@ -1,6 +1,6 @@
 import type { AssignmentState, AssignmentStatus, ChainParameters, JobSpec } from "@conun/sdk";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Duty, type DutyFacts, dutyOf, type Keeping } from "../../src/strategy/duty.ts";
 import { account, assignmentOf, batchOf, SELF, specOf, word } from "../lib/samples.ts";
 
@@ -124,10 +124,10 @@ describe("duties after a commitment", () => {
     expect(duty(VOTES, [mine("committed")], { ...told, now: 99 })).to.include({ kind: "wait", at: 100 });
   });
 
-  it("hands out what has a quorum, and nothing else, ever", () => {
+  it("hands out what has a quorum, and nothing else, ever", async () => {
     const status = fc.constantFrom<AssignmentStatus>("committed", "revealed", "revealed", "revealed");
     const other = fc.record({ status, root: fc.integer({ min: 1, max: 3 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 5 }),
         fc.array(other, { maxLength: 8 }),

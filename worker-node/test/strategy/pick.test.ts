@@ -2,7 +2,7 @@ import { mock } from "node:test";
 import { batchCount } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { areAllOnHold } from "../../src/chain/holds.ts";
 import { room } from "../../src/strategy/capacity.ts";
 import { roomBeforeHold, roomOnHold } from "../../src/strategy/hold-share.ts";
@@ -120,8 +120,8 @@ describe("picking batches", () => {
     expect(skipped).to.deep.equal({ "not-drawn": 5 });
   });
 
-  it("finds each free batch exactly once on its way around, wherever it begins", () => {
-    fc.assert(
+  it("finds each free batch exactly once on its way around, wherever it begins", async () => {
+    await fc.assert(
       fc.property(
         fc
           .integer({ min: 1, max: 60 })

@@ -2,7 +2,7 @@ import { con } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseConfig } from "../../src/config/load.ts";
 import { policyOf } from "../../src/config/policy.ts";
 import { judgeJob, judgeSample, type Policy } from "../../src/strategy/policy.ts";
@@ -82,8 +82,8 @@ describe("policy", () => {
     expect(taskPay(spec, con("4"), 500_000_000n, 250_000)).to.equal(con("3"));
   });
 
-  it("refuses before running only what no task could make worth it", () => {
-    fc.assert(
+  it("refuses before running only what no task could make worth it", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           taskFee: fc.bigInt(0n, con("2")),

@@ -1,7 +1,7 @@
 import { batchCount, batchRange, con, DEFAULT_PRICES, type JobSpec, NOBODY, ZERO_HASH } from "@conun/sdk";
 import type { GasTariff } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planJob } from "../../../sdk/src/requester/plan/plan.ts";
 import { costBasisOf, type PricedNetwork } from "../../src/config/cost-basis.ts";
 import { parseConfig } from "../../src/config/load.ts";
@@ -123,7 +123,7 @@ describe("a job at the default price and plan", () => {
     claimsFirst: fc.boolean(),
   });
 
-  it("pays a worker with defaults for each batch alone, even if its tasks take no steps and gas rises by a sixth", () => {
+  it("pays a worker with defaults for each batch alone, even if its tasks take no steps and gas rises by a sixth", async () => {
     const property = fc.property(any, ({ network, steps, providerFee, claimsFirst, ...given }) => {
       const basis = basisOn(network);
       const gas = { gasPrice: given.gasPrice, wordGas: given.wordGas, coinsPerCon: basis.coinsPerCon ?? 0n };
@@ -155,6 +155,6 @@ describe("a job at the default price and plan", () => {
       expect(net(0n) >= 0n).to.equal(true);
       expect(net(last) + (isShort ? net(0n) : 0n) >= 0n).to.equal(true);
     });
-    fc.assert(property, { numRuns: 1000, seed: 1 });
+    await fc.assert(property, { numRuns: 1000, seed: 1 });
   });
 });

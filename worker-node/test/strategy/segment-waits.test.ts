@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type SegmentWait, SegmentWaits } from "../../src/strategy/segment-waits.ts";
 
 const ALLOWED = 100;
@@ -36,13 +36,13 @@ describe("waiting for announced segments", () => {
     expect(delayed).to.deep.equal([0, 29, 85, 198, 422]);
   });
 
-  it("costs one segment in eight at most, however many operators take turns", () => {
+  it("costs one segment in eight at most, however many operators take turns", async () => {
     const property = fc.property(fc.integer({ min: 5, max: 300 }), fc.integer({ min: 1, max: 8 }), (period, atOnce) => {
       const all = delays(200, (now) => Array.from({ length: atOnce }, (_, n) => `${Math.floor(now / period)} ${n}`));
       expect(Math.max(...all)).to.be.at.most(2 * ALLOWED);
       expect(all.reduce((sum, delay) => sum + delay)).to.be.at.most((5 + 200 / 8) * ALLOWED);
     });
-    fc.assert(property, { numRuns: 50 });
+    await fc.assert(property, { numRuns: 50 });
   });
 
   it("counts a machine that is switched off once, and only at the service that reported it", () => {

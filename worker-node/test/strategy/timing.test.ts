@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   batchSeconds,
   chooseMode,
@@ -49,8 +49,8 @@ describe("timing", () => {
     ]);
   });
 
-  it("never claims first what would have to be released at once", () => {
-    fc.assert(
+  it("never claims first what would have to be released at once", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           ahead: fc.integer({ min: 0, max: 500 }),

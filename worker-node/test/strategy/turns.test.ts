@@ -1,6 +1,6 @@
 import { drawLottery } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pickBatches } from "../../src/strategy/pick.ts";
 import { firstBatchOf, lotteryTurnsOf, turnsOf } from "../../src/strategy/turns.ts";
 import { account, jobOf, SELF, word } from "../lib/samples.ts";
@@ -40,8 +40,8 @@ describe("turns to begin a batch", () => {
       expect(spread.map((batch) => Math.floor(batch / 1000))).to.deep.equal([1, 2, 3]);
   });
 
-  it("are the same for all who know one another: one is first, one second, and so on", () => {
-    fc.assert(
+  it("are the same for all who know one another: one is first, one second, and so on", async () => {
+    await fc.assert(
       fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {
         const turns = turnsAt(batch, numbers.map(account)).sort((a, b) => a - b);
         expect(turns).to.deep.equal(numbers.map((_, turn) => turn));
@@ -49,9 +49,9 @@ describe("turns to begin a batch", () => {
     );
   });
 
-  it("are short where many have gone, and still nobody has that of another who is known to be there", () => {
+  it("are short where many have gone, and still nobody has that of another who is known to be there", async () => {
     const gone = Array.from({ length: 30 }, (_, i) => account(2_000_000 + i));
-    fc.assert(
+    await fc.assert(
       fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {
         const all = numbers.map(account);
         const turns = turnsAt(batch, all, gone);

@@ -1,7 +1,7 @@
 import type { MoveGas, ResultRoot } from "@conun/sdk";
 import { MOVE_GAS } from "@conun/sdk";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { optionalStepMs, secondsToVerify } from "../../src/strategy/challenge-time.ts";
 import { challengeCost, challengesLeft, defenceCost, type Funds, valueIn } from "../../src/strategy/funds.ts";
 import {
@@ -103,8 +103,8 @@ describe("what a watcher looks at", () => {
 describe("the coins of a player", () => {
   const wei = fc.bigInt(0n, 10n ** 20n);
 
-  it("what is kept aside and what runs is never spent on another challenge", () => {
-    fc.assert(
+  it("what is kept aside and what runs is never spent on another challenge", async () => {
+    await fc.assert(
       fc.property(wei, wei, wei, fc.bigInt(1n, 10n ** 19n), wei, fc.option(wei, { nil: undefined }), (...values) => {
         const [balance, everyday, defence, perChallenge, bound, capital] = values;
         const funds: Funds = { balance, everyday, defence, perChallenge, bound, capital };

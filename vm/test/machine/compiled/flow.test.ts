@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { engine } from "../../../src/engine.ts";
 import { flowOf, loopsOf } from "../../../src/machine/compiled/flow.ts";
 import { type Ending, writeStructure } from "../../../src/machine/compiled/structure.ts";
@@ -78,14 +78,14 @@ function compiled(next: readonly (readonly number[])[]): ((choices: readonly num
 }
 
 describe("machine: structure of compiled functions", () => {
-  it("takes every walk through a graph", () => {
+  it("takes every walk through a graph", async () => {
     const graph = fc
       .integer({ min: 1, max: 12 })
       .chain((count) =>
         fc.array(fc.array(fc.nat(count - 1), { maxLength: 4 }), { minLength: count, maxLength: count }),
       );
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(graph, fc.array(fc.nat(200), { maxLength: 60 }), (next, choices) => {
         const run = compiled(next);
         if (run === undefined) return;

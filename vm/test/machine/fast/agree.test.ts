@@ -1,6 +1,6 @@
 import { FastMachine, Machine, type MachineTask, proveStep, toHex } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readSmallKernel } from "../../../../bench/kernels/small.ts";
 import { FP_MAX } from "../../../src/machine/encoding.ts";
 import type { Image } from "../../../src/machine/image.ts";
@@ -43,12 +43,13 @@ function runBoth(image: Image, on: MachineTask, stops: readonly number[], what: 
 describe("machine: fast interpreter agrees with the reference", function () {
   this.timeout(120_000);
 
-  it("on programs of the grammar, stopped at random steps", () => {
+  it("on programs of the grammar, stopped at random steps", async () => {
     for (let seed = 100; seed < 112; seed++) {
       const { image } = bothForms(wat(grammarProgram(seed)));
-      const [sizes] = fc.sample(fc.array(fc.nat(3000), { minLength: 6, maxLength: 6 }), { numRuns: 1, seed }) as [
-        number[],
-      ];
+      const [sizes] = (await fc.sample(fc.array(fc.nat(3000), { minLength: 6, maxLength: 6 }), {
+        numRuns: 1,
+        seed,
+      })) as [number[]];
       runBoth(image, task, [...sizes, 200_000], `program ${seed}`);
     }
   });

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { foldMemory, readStepProof, stepProofRoots, VmError } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { bytes, hex } from "../../lib/reference.ts";
 import type { StepVectors } from "../../lib/step-vectors.ts";
 
@@ -21,8 +21,8 @@ function spokenOf(tape: Uint8Array): string | undefined {
 }
 
 describe("machine: tapes that are none", () => {
-  it("too short or too long by any number of bytes: refused", () => {
-    fc.assert(
+  it("too short or too long by any number of bytes: refused", async () => {
+    await fc.assert(
       fc.property(
         anyStep,
         fc.nat({ max: 100_000 }),
@@ -38,8 +38,8 @@ describe("machine: tapes that are none", () => {
     );
   });
 
-  it("changed in any bit: refused, or of another program or state", () => {
-    fc.assert(
+  it("changed in any bit: refused, or of another program or state", async () => {
+    await fc.assert(
       fc.property(anyStep, fc.nat({ max: 100_000 }), fc.nat({ max: 7 }), ({ tape: given }, place, bit) => {
         const tape = bytes(given);
         const before = spokenOf(tape);

@@ -11,7 +11,7 @@ import {
   toHex,
 } from "@conun/vm";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readSmallKernel } from "../../../../bench/kernels/small.ts";
 import * as programs from "../../lib/programs.ts";
 
@@ -47,7 +47,7 @@ describe("trace of a task", function () {
     const at = <T>(list: readonly T[], step: number): T => list[Math.min(step, last)] as T;
     const step = fc.oneof(fc.nat(2 * last), fc.integer({ min: 2 ** 30, max: 2 ** 40 }));
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.tuple(fc.array(step, { maxLength: 8 }), step), { minLength: 1, maxLength: 6 }),
         fc.constantFrom("fast" as const, "reference" as const),
         async (questions, interpreter) => {
