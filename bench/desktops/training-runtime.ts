@@ -115,7 +115,7 @@ export class TrainingRuntime {
   }
 
   async #run(seconds: number, signal: AbortSignal | undefined, onPart?: (seconds: number) => void): Promise<void> {
-    for (let left = seconds; left > 0; ) {
+    for (let left = seconds; left > 0;) {
       const began = Date.now();
       await sleep(TICK_MS, undefined, { signal });
       const part = this.#isPaused ? 0 : Math.min(left, (Date.now() - began) / 1000);

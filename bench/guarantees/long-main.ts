@@ -105,7 +105,7 @@ async function untilEnded(): Promise<void> {
 
 /** Fines and payments come when windows and disputes end, up to days later. Time is skipped while nobody works. */
 async function untilSettled(): Promise<void> {
-  for (let skips = 0; skips < SKIPS.most; ) {
+  for (let skips = 0; skips < SKIPS.most;) {
     await sleep(60_000);
     const held = (await chain.batches()).flatMap(({ assignments }) => assignments.filter(isHeld));
     log(`${Math.round(elapsed())} s: ${held.length} results are unsettled`);

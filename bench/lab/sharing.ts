@@ -24,7 +24,7 @@ async function logDelay(staffed: StaffedLab, signal: AbortSignal): Promise<numbe
   const script = `${WRITE_TIME}; sleep ${LOG.pauseSeconds}\n`.repeat(LOG.lines);
   const following = user.start(`conun job logs ${await post(staffed, user, script, 1)} -f`);
   const delays: number[] = [];
-  for (let hasEnded = false; !hasEnded; ) {
+  for (let hasEnded = false; !hasEnded;) {
     hasEnded = (await Promise.race([following.ended, sleep(POLL_MS, undefined, { signal })])) !== undefined;
     for (const ms of timesIn(following.out).slice(delays.length)) delays.push(Date.now() - ms);
   }

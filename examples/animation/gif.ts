@@ -8,7 +8,7 @@ const PICTURE = 8 + 10 + 1;
 /** Puts an animation together from its frames, GIF files of one size with the same 256 colours, one behind another. */
 export function animate(frames: Uint8Array): Uint8Array {
   const parts: Uint8Array[] = [frames.subarray(0, HEAD), FOREVER];
-  for (let start = 0; start < frames.length; ) {
+  for (let start = 0; start < frames.length;) {
     let end = start + HEAD + PICTURE;
     // Data comes in blocks, each behind its length; one without any is the last.
     for (let length = frames[end]; length; length = frames[end]) end += 1 + length;

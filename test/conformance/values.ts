@@ -2,8 +2,7 @@ import { EXTERNREF, F32, F64, FUNCREF, I32, I64, typeName, V128, type ValType } 
 
 /** A value as engines take and give it: numbers as their bits, references as objects; null is the null reference. */
 export type Value =
-  | { readonly type: ValType; readonly bits: bigint }
-  | { readonly type: ValType; readonly ref: object | null };
+  { readonly type: ValType; readonly bits: bigint } | { readonly type: ValType; readonly ref: object | null };
 
 /** What a script expects of a result: one value, or one of several patterns. */
 export type Pattern =

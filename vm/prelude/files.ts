@@ -2,9 +2,7 @@ import { Buffer, bytesOf, type Data } from "./bytes.ts";
 import * as system from "./system.ts";
 
 type Options =
-  | string
-  | { readonly encoding?: string; readonly flag?: string; readonly recursive?: boolean }
-  | undefined;
+  string | { readonly encoding?: string; readonly flag?: string; readonly recursive?: boolean } | undefined;
 /** A path, or the number of an open file. */
 type File = string | number | URL;
 

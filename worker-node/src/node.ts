@@ -197,7 +197,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
       const savingMs = Math.ceil(1000 * Math.min(SAVING.mostSeconds, SAVING.share * Math.max(0, seconds)));
       await checkpoints.saveAll(AbortSignal.any([signal, AbortSignal.timeout(savingMs)]));
       // A commitment that was just mined becomes a duty only in the next whole round.
-      for (let owedIn = loop.rounds; left() > 0 && !signal.aborted && loop.rounds < owedIn + 2; ) {
+      for (let owedIn = loop.rounds; left() > 0 && !signal.aborted && loop.rounds < owedIn + 2;) {
         producer.drain();
         // The second half of the time is for releases and reveals.
         windDown.handBack(left() - seconds / 2, left());

@@ -11,7 +11,7 @@ import { MachineGauge } from "../src/services/status/machine-gauge.ts";
 /** Uses a fifth of a second of CPU time. */
 function compute() {
   const start = process.cpuUsage();
-  for (let used = 0; used < 200_000; ) {
+  for (let used = 0; used < 200_000;) {
     const { user, system } = process.cpuUsage(start);
     used = user + system;
   }

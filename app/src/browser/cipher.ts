@@ -5,8 +5,7 @@
 
 /** A text as IndexedDB stores it. It is a plain string only where WebCrypto is missing, on pages without HTTPS. */
 export type Encrypted =
-  | string
-  | { readonly key: CryptoKey; readonly iv: Uint8Array<ArrayBuffer>; readonly data: ArrayBuffer };
+  string | { readonly key: CryptoKey; readonly iv: Uint8Array<ArrayBuffer>; readonly data: ArrayBuffer };
 
 export async function encrypt(text: string): Promise<Encrypted> {
   if (!isSecureContext) return text;

@@ -20,7 +20,7 @@ export async function keepFindings(job: string, findings: Findings): Promise<voi
   const isWriting = unwritten.has(job);
   unwritten.set(job, findings);
   if (isWriting) return;
-  for (let written: Findings | undefined; written !== unwritten.get(job); ) {
+  for (let written: Findings | undefined; written !== unwritten.get(job);) {
     written = unwritten.get(job);
     await keep(`${job} findings`, written);
   }

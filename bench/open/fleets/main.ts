@@ -140,7 +140,7 @@ async function skip(hours: number): Promise<void> {
   setStride(3_600 * hours);
   await sleep(1_000);
   setStride(LATE_BLOCK_SECONDS);
-  for (let seen = 0; seen < chain.events.length; ) {
+  for (let seen = 0; seen < chain.events.length;) {
     seen = chain.events.length;
     await sleep(QUIET_MS);
     await chain.update();

@@ -64,7 +64,7 @@ export function decoding<T>(what: string, decode: () => T): T {
  * decoded, so a proposer's lists are counted before that.
  */
 export function* valuesOf(message: Uint8Array, ...fields: readonly number[]): Generator<Uint8Array> {
-  for (const reader = protobuf.Reader.create(message); reader.pos < reader.len; ) {
+  for (const reader = protobuf.Reader.create(message); reader.pos < reader.len;) {
     const tag = reader.uint32();
     if (fields.includes(tag >>> 3) && (tag & 7) === 2) yield reader.bytes();
     else reader.skipType(tag & 7);

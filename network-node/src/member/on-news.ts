@@ -29,7 +29,7 @@ export class OnNews {
 
   async #run(work: (signal: AbortSignal) => Promise<boolean>, logger: Logger): Promise<void> {
     const { signal } = this.#ending;
-    for (let failures = 0; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted;) {
       this.#news = Promise.withResolvers();
       let retry: NodeJS.Timeout | undefined;
       try {

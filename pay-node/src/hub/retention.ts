@@ -57,7 +57,7 @@ export async function prune({ journal, settings, watcher, signal }: KeeperParts)
     journal.dropCancellations(id);
     await nextTurn(undefined, { signal });
   }
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const rows = journal.oldestPayments(after, BATCH);
     const old = rows.filter(({ at }) => at < cutoff);
     for (const payment of old.filter(isOver)) {

@@ -59,7 +59,7 @@ export function encodeBlocks(blocks: readonly Uint8Array[]): Uint8Array {
 export function decodeBlocks(body: Uint8Array): Uint8Array[] {
   const view = new DataView(body.buffer, body.byteOffset, body.length);
   const blocks: Uint8Array[] = [];
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     const start = at + LENGTH_BYTES;
     at = start + (start > body.length ? 0 : view.getUint32(at, true));
     if (at > body.length || at - start > MAX_BLOCK_BYTES || blocks.length === FILE_REQUEST.items) {

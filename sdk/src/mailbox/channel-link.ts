@@ -73,7 +73,7 @@ export class ChannelLink {
     signal: AbortSignal,
   ): AsyncGenerator<Received<T>, void, undefined> {
     const inbox = inboxOf(this.#place, this.#place.address);
-    for (let cursor = 0, failures = 0; !signal.aborted; ) {
+    for (let cursor = 0, failures = 0; !signal.aborted;) {
       const request = { path: `messages?after=${cursor}`, waitMs: LONG_POLL_MS, signal };
       const page = await askMailbox(inbox, request, pageSchema).catch(() => undefined);
       if (page === undefined) {

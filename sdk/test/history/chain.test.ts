@@ -63,7 +63,7 @@ describe("history from the chain", function () {
   it("pages join without a gap", async () => {
     const { jobs } = await history.jobs();
     const pages = [];
-    for (let after = undefined as (typeof jobs)[number] | undefined; ; ) {
+    for (let after = undefined as (typeof jobs)[number] | undefined; ;) {
       const page = (await history.jobs({ first: 2, after })).jobs;
       pages.push(...page);
       after = page.at(-1);

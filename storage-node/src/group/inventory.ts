@@ -87,7 +87,7 @@ export class Inventory {
   /** The entries of a shard that are not due, page by page. */
   *pages(shard: number): Generator<Item[]> {
     const page = `SELECT shard, id, since FROM inventory WHERE shard = ? AND id > ? AND due IS NULL ORDER BY id LIMIT ${PAGE}`;
-    for (let rows = this.#sql(page).all(shard, ""); rows.length > 0; ) {
+    for (let rows = this.#sql(page).all(shard, ""); rows.length > 0;) {
       yield this.#items(rows);
       rows = this.#sql(page).all(shard, String(rows.at(-1)?.id));
     }

@@ -51,7 +51,7 @@ export async function spread(parts: SpreadParts, items: readonly Item[], reason:
     const offers = new Map<GroupMember, (typeof all)[number][]>();
     for (const one of all) {
       const coming = Math.max(0, one.coming - (one.slow >= 1 ? 1 : 0));
-      for (let asked = 0; one.held + one.away + coming + asked < one.wanted; ) {
+      for (let asked = 0; one.held + one.away + coming + asked < one.wanted;) {
         const member = one.left.shift();
         if (member === undefined) break;
         const standing = roster.standing(member);

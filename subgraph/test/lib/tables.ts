@@ -34,7 +34,7 @@ export async function differences(url: string, block: string, tables: readonly T
 async function entitiesOf(url: string, block: string, { name, rows }: Table): Promise<Map<string, Entity>> {
   const fields = Object.keys([...rows.values()][0] ?? {}).map(selection);
   const all = new Map<string, Entity>();
-  for (let last = ""; ; ) {
+  for (let last = ""; ;) {
     const after = last === "" ? "" : `, where: { id_gt: "${last}" }`;
     const query = `{ rows: ${name}(first: ${AT_ONCE}, block: { hash: "${block}" }${after}) { id ${fields.join(" ")} } }`;
     const { data, errors } = await ask<{ rows: (Entity & { id: string })[] }>(url, query);

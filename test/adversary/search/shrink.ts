@@ -8,9 +8,9 @@ const PATIENCE_MS = 120_000;
 export async function shrink(judge: Judge, find: Sequence, effect: string): Promise<Sequence> {
   const end = Date.now() + PATIENCE_MS;
   let best = find;
-  for (let cut = true; cut; ) {
+  for (let cut = true; cut;) {
     cut = false;
-    for (let i = 0; Date.now() < end; ) {
+    for (let i = 0; Date.now() < end;) {
       const smaller = [...simpler(best)][i];
       if (smaller === undefined) break;
       const score = await judge.play(smaller);

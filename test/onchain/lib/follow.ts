@@ -125,7 +125,7 @@ interface Step {
 function takeBatch(machine: Machine, programId: Uint8Array, to: number): Step[] {
   const steps: Step[] = [];
   let state = machine.stateRoot();
-  for (let bytes = 0; bytes < BATCH_BYTES && steps.length < BATCH_STEPS; ) {
+  for (let bytes = 0; bytes < BATCH_BYTES && steps.length < BATCH_STEPS;) {
     if (machine.steps >= to || machine.ended) break;
     const tape = proveStep(machine);
     const { pc } = machine.registers;

@@ -62,7 +62,7 @@ async function portionsOf(evm: Evm, all: readonly Question[]): Promise<Portion[]
     });
   }
   const portions: Portion[] = [];
-  for (let from = 0; from < reaching.length; ) {
+  for (let from = 0; from < reaching.length;) {
     const portion = portionOf(reaching.slice(from, from + (PORTIONS[portions.length] ?? LAST_PORTION)));
     portions.push(portion);
     from += portion.asked.length;

@@ -39,7 +39,7 @@ function steps({ image, task }: Program, wanted: (op: number, count: number) => 
   const machine = new Machine(image, task);
   const programId = idOf(image);
   const counts = new Map<number, number>();
-  for (let ended = false; !ended; ) {
+  for (let ended = false; !ended;) {
     const op = machine.image.code[16 * machine.registers.pc] ?? -1;
     const count = counts.get(op) ?? 0;
     counts.set(op, count + 1);

@@ -51,7 +51,7 @@ async function runStream(release: Release, laptop: string): Promise<TrustedLabFa
   await using conun = await Conun.connect();
   const stream = await conun.stream(join(laptop, "primes.wasm"));
   const results: string[] = [];
-  for (let direct = 0; direct < 3; ) {
+  for (let direct = 0; direct < 3;) {
     const result = await stream.submit(String(100 * (results.length + 1)));
     results.push(result.text());
     if ("batch" in result) await sleep(2000);

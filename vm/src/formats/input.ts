@@ -82,7 +82,7 @@ export function parseInputRegion(region: Uint8Array): ParsedInput {
 
 function splitArguments(bytes: Uint8Array): string[] {
   const args: string[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(0, start);
     const raw = bytes.subarray(start, end);
     const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(raw);

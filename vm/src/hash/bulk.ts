@@ -49,7 +49,7 @@ export function reduceLevels(nodes: Uint8Array, levels: number): Uint8Array {
   const count = nodes.length / 32;
   if (count % 2 ** levels !== 0) throw new RangeError("nodes must be whole subtrees");
   let current = nodes;
-  for (let left = levels; left > 0; ) {
+  for (let left = levels; left > 0;) {
     const step = Math.min(left, PASS_LEVELS);
     current = reducePass(current, step);
     left -= step;

@@ -15,7 +15,7 @@ export function decodeName(bytes: Uint8Array): string {
   if (!whole.includes("\ufffd")) return whole;
   const encoder = new TextEncoder();
   let name = "";
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const [character = ""] = decoder.decode(bytes.subarray(at, at + MAX_CHARACTER_BYTES));
     const encoded = encoder.encode(character);
     const isValid = encoded.every((byte, i) => byte === bytes[at + i]);

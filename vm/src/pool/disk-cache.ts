@@ -98,7 +98,7 @@ async function readChecked(path: string, key: string): Promise<Uint8Array | unde
   if (whole.length < DIGEST_BYTES) return undefined;
   const hash = createHash("sha256").update(key);
   let hashed = DIGEST_BYTES;
-  for (let read = 0; read < whole.length; ) {
+  for (let read = 0; read < whole.length;) {
     const next = file.read(whole, read, Math.min(READ_BYTES, whole.length - read), read);
     hash.update(whole.subarray(hashed, read));
     hashed = Math.max(hashed, read);

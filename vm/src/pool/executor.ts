@@ -162,7 +162,7 @@ function failure(error: unknown): Uint8Array {
 }
 
 function send(frame: Uint8Array): void {
-  for (let at = 0; at < frame.length; ) at += writeSync(STREAM, frame, at);
+  for (let at = 0; at < frame.length;) at += writeSync(STREAM, frame, at);
 }
 
 function receive(parser: FrameParser): Frame | undefined {

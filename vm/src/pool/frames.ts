@@ -190,7 +190,7 @@ export function joinParts(parts: readonly Uint8Array[]): Uint8Array {
 /** The parts that {@link joinParts} put together, or `undefined` if the bytes are malformed. */
 export function splitParts(joined: Uint8Array): Uint8Array[] | undefined {
   const parts: Uint8Array[] = [];
-  for (let at = 0; at < joined.length; ) {
+  for (let at = 0; at < joined.length;) {
     const end = at + 4 > joined.length ? Number.POSITIVE_INFINITY : at + 4 + viewOf(joined).getUint32(at, true);
     if (end > joined.length) return undefined;
     parts.push(joined.subarray(at + 4, end));

@@ -35,7 +35,7 @@ export async function regionRoot(pieces: readonly Piece[], keep: Keep, signal?: 
 function chunksOf(pieces: readonly Piece[]): (Piece[] | undefined)[] {
   const chunks: (Piece[] | undefined)[] = [];
   for (const piece of pieces) {
-    for (let done = 0; done < piece.bytes.length; ) {
+    for (let done = 0; done < piece.bytes.length;) {
       const [index, at] = [Math.floor((piece.at + done) / CHUNK_BYTES), (piece.at + done) % CHUNK_BYTES];
       const bytes = piece.bytes.subarray(done, done + CHUNK_BYTES - at);
       const chunk = chunks[index] ?? [];

@@ -22,7 +22,7 @@ export function liveLocals(
   const words = (locals + 31) >> 5;
   const heads = new Map<number, Uint32Array>();
   const found = new Map<number, Uint32Array>();
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     const blocks: Block[] = [];
     const targetOf = (depth: number): Uint32Array => (blocks[blocks.length - 1 - depth] as Block).target;

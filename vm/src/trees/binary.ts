@@ -34,7 +34,7 @@ export function binaryRoot(nodes: Uint8Array, depth: number, level = 0): Uint8Ar
   if (nodes.length / 32 > 2 ** depth) throw new RangeError("more nodes than the tree holds");
   let current = nodes;
   let height = level;
-  for (let left = depth; left > 0; ) {
+  for (let left = depth; left > 0;) {
     if (current.length === 0) return zeroSubtree(level + depth);
     const step = Math.min(left, CHUNK_LEVELS);
     current = climb(current, step, height);

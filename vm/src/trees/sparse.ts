@@ -67,7 +67,7 @@ function leaves(pieces: readonly Piece[], runs: readonly Run[]): Uint8Array {
 /** Index of the run that holds a leaf. */
 function holding(runs: readonly Run[], leaf: number): number {
   let low = 0;
-  for (let high = runs.length - 1; low < high; ) {
+  for (let high = runs.length - 1; low < high;) {
     const middle = (low + high + 1) >>> 1;
     if ((runs[middle] as Run).first <= leaf) low = middle;
     else high = middle - 1;

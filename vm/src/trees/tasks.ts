@@ -105,7 +105,7 @@ export class TasksTree {
     if (!Number.isInteger(count)) throw new RangeError("roots have 32 bytes each");
     if (this.#added + count > taskCount) throw new RangeError(`more than ${taskCount} tasks`);
     const before = this.#chunks.length;
-    for (let at = 0; at < inputRoots.length; ) {
+    for (let at = 0; at < inputRoots.length;) {
       const piece = inputRoots.subarray(at, at + this.#pending.length - this.#pendingBytes);
       this.#pending.set(piece, this.#pendingBytes);
       this.#pendingBytes += piece.length;

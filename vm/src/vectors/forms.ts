@@ -14,16 +14,7 @@
  * | test | `f(a.low)` and `f(a.high)` | |
  */
 export type Form =
-  | "inline"
-  | "halves"
-  | "shift"
-  | "narrow"
-  | "narrowZero"
-  | "extendLow"
-  | "extendHigh"
-  | "swizzle"
-  | "mask"
-  | "test";
+  "inline" | "halves" | "shift" | "narrow" | "narrowZero" | "extendLow" | "extendHigh" | "swizzle" | "mask" | "test";
 
 const PATTERNS: readonly (readonly [RegExp, Form])[] = [
   [/^v128\.|splat$|_lane(_[su])?$|shuffle$/, "inline"],

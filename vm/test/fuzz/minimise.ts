@@ -57,7 +57,7 @@ export async function minimise(
   let text = textOf(candidate.bytes);
   if (text === undefined) return undefined;
   let attempts = 0;
-  for (let smaller = true; smaller && attempts < ATTEMPTS; ) {
+  for (let smaller = true; smaller && attempts < ATTEMPTS;) {
     smaller = false;
     for (const [from, to] of lists(text)) {
       if (attempts >= ATTEMPTS) break;

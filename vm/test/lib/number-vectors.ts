@@ -234,7 +234,7 @@ function onMachine(row: Instruction, vectors: Uint8Array, count: number): Uint8A
 /** Runs vectors of an instruction on V8 and on the interpreter; fails at the first that differs. */
 export function compareVectors(row: Instruction, count: number, seed: number): void {
   const roll = dice(seed ^ (row.op << 20));
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     const here = Math.min(left, 100_000);
     const vectors = operandWords(row, here, roll);
     const [expected, found] = [onEngine(row, vectors, here), onMachine(row, vectors, here)];

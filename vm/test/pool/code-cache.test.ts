@@ -123,7 +123,7 @@ describe("pinned code", function () {
     const [plain, shared] = [compileProgram(whole.module, whole.id), found.shared.compile()];
     const limits = { ...LIMITS, steps: 10n ** 8n, outputBytes: 1 << 20 };
     const outputs = [];
-    for (let region = REGION; region !== undefined; ) {
+    for (let region = REGION; region !== undefined;) {
       const result = new Runner().run(shared, region, limits);
       expect(result).to.deep.equal(new Runner().run(plain, region, limits));
       outputs.push(result.output);

@@ -97,7 +97,7 @@ export class PollingSchedule extends Component<PollingOptions> {
       await rest(client.pollingMs);
     }
     if (!this.#rests) await rest(Math.max(client.pollingMs, isCalm() ? CALM_MS : isOwn && !isBusy() ? IDLE_MS : 0));
-    for (let polledAt = began; !signal.aborted && !this.#isBusy() && steadyNow() < began + WHOLE_MS; ) {
+    for (let polledAt = began; !signal.aborted && !this.#isBusy() && steadyNow() < began + WHOLE_MS;) {
       await rest(client.pollingMs);
       if (signal.aborted || steadyNow() < polledAt + this.#pollMs) continue;
       polledAt = steadyNow();

@@ -33,7 +33,7 @@ export function takePresence(stateDir: string): Presence | undefined {
 
 /** The address of the page that runs; undefined if none does. */
 export async function runningPage(stateDir: string, signal: AbortSignal): Promise<string | undefined> {
-  for (const until = Date.now() + LISTENS_MS; isLocked(stateDir, "page") && Date.now() < until; ) {
+  for (const until = Date.now() + LISTENS_MS; isLocked(stateDir, "page") && Date.now() < until;) {
     const told = read(stateDir);
     // A page that was killed has left its address, where anybody may listen now.
     if (told !== undefined && told.pid === lockHolder(stateDir, "page")) return told.url;

@@ -146,7 +146,7 @@ describe("fleet: checks of seats", function () {
     expect(scheduler.isDoubtful(job.id, before)).to.equal(false);
 
     failing.isWrong = true;
-    for (const sound = failing.answers; failing.answers === sound; ) expect(await wrongIn(1)).to.equal(0);
+    for (const sound = failing.answers; failing.answers === sound;) expect(await wrongIn(1)).to.equal(0);
     expect(out()).to.deep.equal(["pc-2"]);
     expect([before, batch].map((one) => scheduler.isDoubtful(job.id, one))).to.deep.equal([true, false]);
   });

@@ -71,7 +71,7 @@ describe("fleet: seats whose memory fails, on a market", function () {
     const [busiest] = seats.toSorted((a, b) => b.answers - a.answers) as [TestSeat];
     busiest.isWrong = true;
     // The others may do a whole job without it.
-    for (const sound = busiest.answers; busiest.answers === sound; ) await isPaidInFull();
+    for (const sound = busiest.answers; busiest.answers === sound;) await isPaidInFull();
     expect(out()).to.deep.equal([busiest.name]);
     await until("it was computed again", () => logged.find((line) => line.includes("computed again: it is correct")));
   });

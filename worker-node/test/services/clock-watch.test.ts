@@ -24,7 +24,7 @@ describe("a machine's clock that is set", () => {
       throttle.take("reveal");
       throttle.release("reveal");
       Date.now = () => real() - 3_600_000;
-      for (const end = performance.now() + 5; performance.now() < end; );
+      for (const end = performance.now() + 5; performance.now() < end;);
       expect(throttle.free("reveal", true)).to.equal(true);
     } finally {
       Date.now = real;

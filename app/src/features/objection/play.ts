@@ -146,7 +146,7 @@ class Play {
 export async function playOn(conun: Conun, over: AbortSignal): Promise<void> {
   const play = new Play(conun, over);
   try {
-    for (let idle = 0; idle < IDLE_LOOKS && !over.aborted; ) {
+    for (let idle = 0; idle < IDLE_LOOKS && !over.aborted;) {
       // The chain may not answer for a while.
       idle = (await play.look().catch(() => true)) ? 0 : idle + 1;
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));

@@ -25,7 +25,7 @@ export async function withStreamsFolded(
   question: JobsQuestion,
 ): Promise<PastJob[]> {
   const rows: PastJob[] = [];
-  for (let page = newest; ; ) {
+  for (let page = newest; ;) {
     rows.push(...page.jobs.filter(({ id }) => !isFolded(tree, id)));
     if (page.jobs.length === 0 || rows.length >= newest.jobs.length) return rows.slice(0, newest.jobs.length);
     page = await history.jobs({ ...question, first: PAGE_SIZE, after: page.jobs.at(-1), cursor: page.cursor });

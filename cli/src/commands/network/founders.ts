@@ -39,7 +39,7 @@ function withMember(members: readonly SettingsInput[], text: string, usualPort: 
 
 async function askMembers(context: Context, port: number): Promise<SettingsInput[]> {
   context.out.note(`Enter each validator as ${FORM}; an empty line ends the list. With four validators, one may fail.`);
-  for (let members: SettingsInput[] = []; ; ) {
+  for (let members: SettingsInput[] = []; ;) {
     const read = (text: string) => (text === "" && members.length > 0 ? members : withMember(members, text, port));
     const next = await askUntilRight(context, `Validator ${members.length + 1}:`, read);
     if (next === members) return members;

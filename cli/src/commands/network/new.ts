@@ -43,7 +43,7 @@ async function askGrants(context: Context): Promise<Grant[]> {
     "Each validator gets a million CON to hand out; the validators share the rest. Allocate CON to other accounts?",
   );
   const read = (text: string) => (text === "" ? undefined : grantOf(text));
-  for (const grants: Grant[] = []; ; ) {
+  for (const grants: Grant[] = []; ;) {
     const grant = await askUntilRight(context, "ADDRESS=CON, or an empty line:", read);
     if (grant === undefined) return grants;
     grants.push(grant);

@@ -41,7 +41,7 @@ export class Preimages {
   find(root: string, key: string): Found {
     if (root === EMPTY_ROOT) return { value: undefined };
     let path = keccak256(key).slice(2);
-    for (let next: RlpStructuredData | undefined = root; next !== undefined && next !== "0x"; ) {
+    for (let next: RlpStructuredData | undefined = root; next !== undefined && next !== "0x";) {
       // A node that is shorter than a hash stands in its parent.
       const node: RlpStructuredData | undefined = typeof next === "string" ? this.#node(next) : next;
       if (node === undefined) return { missing: next as string };

@@ -58,7 +58,7 @@ export async function* logRanges(
   if (!isNew && fromBlock < last - SHALLOW) await requireLogs(client, fromBlock, { signal });
   let size = client.maxLogRange;
   let calm = 0;
-  for (let from = fromBlock; from <= last; ) {
+  for (let from = fromBlock; from <= last;) {
     const to = Math.min(last, from + size - 1);
     let logs: readonly ChainLog[];
     try {

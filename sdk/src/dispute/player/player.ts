@@ -113,7 +113,7 @@ export class DisputePlayer {
 
   /** Plays until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    for (let failures = 0; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted;) {
       this.#wake = new AbortController();
       try {
         await this.#look(signal);

@@ -54,7 +54,7 @@ export async function gather<S, E extends Placed>(
     const first = (await gathering.first?.(head)) ?? client.deployment.block;
     const from = cursor !== undefined && cursor.block + 1 >= first ? cursor : undefined;
     const start = from === undefined ? await gathering.start(first) : (from.state as S);
-    for (let source = wanted(start); ; ) {
+    for (let source = wanted(start); ;) {
       const read = await fold(client, gathering, { source, start, from, first, head, signal });
       if (read === undefined) break;
       const more = wanted(read.value);

@@ -12,8 +12,7 @@ import { type Podman, Unavailable } from "./podman.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 
 export type ContainerCheck =
-  | { readonly ok: true; readonly detail: string }
-  | { readonly ok: false; readonly cause: string; readonly fix: string };
+  { readonly ok: true; readonly detail: string } | { readonly ok: false; readonly cause: string; readonly fix: string };
 
 /** Runs a shell script in an image of this machine's `programs`. `during` runs beside the container. */
 export type Probe = (trial: {

@@ -70,7 +70,7 @@ export class HubAccount {
    */
   async stopTill(id: Hex, { signal }: Abortable = {}): Promise<bigint> {
     const { total } = await this.#hub.ask("/till/stop", { line: id }, signal);
-    for (const until = performance.now() + PAYOUT_MS; performance.now() < until; ) {
+    for (const until = performance.now() + PAYOUT_MS; performance.now() < until;) {
       const { paid } = await readLine(this.#wallet, id, 0, signal);
       if (paid >= total) return paid;
       await sleep(this.#wallet.pollingMs, signal);

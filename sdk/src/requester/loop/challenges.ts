@@ -116,7 +116,7 @@ export class Challenges {
     const cost = await this.#costOf(job);
     const started: Promise<void>[] = [];
     let hasWaited = false;
-    for (const results = [...found]; results.length > 0; ) {
+    for (const results = [...found]; results.length > 0;) {
       const covered = results.splice(0, this.#limit.take(results.length, this.#limit.chargesOf(job.spec, cost)));
       if (covered.length > 0) started.push(this.#fund(job, covered, cost, hasWaited));
       else if (this.#funded.size === 0)

@@ -104,7 +104,7 @@ export class StoredOutputs {
   /** What is asked for, one request after another. */
   *#parts(chunkTasks: number): Generator<Omit<OutputsJoin, "args">, void, undefined> {
     const most = Math.max(chunkTasks, Math.min(MADE_AT_ONCE.tasks, chunkTasks * MADE_AT_ONCE.chunks));
-    for (let from = 0; from < this.count; ) {
+    for (let from = 0; from < this.count;) {
       let [to, bytes] = [from, 0];
       for (; to < this.count && to - from < most; to++) {
         if (bytes >= MADE_AT_ONCE.bytes && to % chunkTasks === 0) break;

@@ -163,7 +163,7 @@ export async function peekInputs(
     sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
     usesJobSeed: () => usesJobSeed,
     readAhead: async () => {
-      for (let held = 0; seen <= READ_AHEAD.inputs && held <= READ_AHEAD.bytes; ) {
+      for (let held = 0; seen <= READ_AHEAD.inputs && held <= READ_AHEAD.bytes;) {
         const { done, value } = await iterator.next();
         if (done) return true;
         const { task, size } = see(value);

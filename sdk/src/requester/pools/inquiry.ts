@@ -214,7 +214,7 @@ export class Inquiry {
     const { runs, agree } = this.#parts;
     if (agree === undefined || this.doubt !== undefined) return;
     const outvoted: Address[] = [];
-    for (let known = -1; known !== runs.ignored.size && this.doubt === undefined; ) {
+    for (let known = -1; known !== runs.ignored.size && this.doubt === undefined;) {
       known = runs.ignored.size;
       for (const task of runs.repeatedTasks) {
         const decision = await this.#decide(task);

@@ -38,7 +38,7 @@ function rangesOf(tasks: readonly number[]): [first: number, count: number][] {
 export function inParts(tasks: readonly number[]): (readonly number[])[] {
   const ranges = rangesOf(tasks);
   const parts: (readonly number[])[] = [];
-  for (let from = 0; ranges.length > 0; ) {
+  for (let from = 0; ranges.length > 0;) {
     const count = ranges.splice(0, MOST_RANGES).reduce((all, [, length]) => all + length, 0);
     parts.push(tasks.slice(from, from + count));
     from += count;

@@ -134,7 +134,7 @@ export class Chains {
   ): Promise<Ballot[]> {
     const ballots = new Map<Input, Ballot>();
     // Checkpoints are numbered, so only a forged one leads back to an earlier segment.
-    for (let input: Input | undefined = task; input !== undefined && !ballots.has(input); ) {
+    for (let input: Input | undefined = task; input !== undefined && !ballots.has(input);) {
       const places: readonly Place[] = all.get(input) ?? [];
       const { ballot, next }: Counted =
         this.#stillCounted(places, distrusted) ?? (await this.#count(input, places, distrusted, signal));

@@ -81,7 +81,7 @@ export class Loop {
   async run(): Promise<void> {
     const { pollingMs } = this.#jobs.client;
     try {
-      for (let failures = 0; ; ) {
+      for (let failures = 0; ;) {
         this.#hasFailed = false;
         const isOver = await this.#step().catch((error: unknown) => {
           const isForged = error instanceof ConunError && error.code === "SEGMENT_FORGED";

@@ -112,7 +112,7 @@ export class Poster {
       reader ??= this.#openFirstInputs(manifest, signal);
       return this.#firstInputOf(await reader, from, keeping);
     };
-    for (let from = 0; inputs.length < count && from < requests.length; ) {
+    for (let from = 0; inputs.length < count && from < requests.length;) {
       const some = requests.slice(from, from + count - inputs.length);
       from += some.length;
       const made = await mapAtOnce(CHUNKS_AT_ONCE, some, ({ from, checks }) =>

@@ -83,7 +83,7 @@ export class Settlement {
   async #endNow(options: CloseOptions): Promise<JobState> {
     const settling = new Settling(this.#client, options);
     let state = await this.#stateToClose(options);
-    for (let movedAt = 1; movedAt > 0; ) {
+    for (let movedAt = 1; movedAt > 0;) {
       // Of a job that was posted out of the prepaid balance, this brings back there what came free since.
       state = await this.#tracker.stateSince(await closeOnce(this.#client, state, options), options);
       movedAt = await settling.moveOn(state, await chainTime(this.#client, options.signal));

@@ -19,7 +19,7 @@ export async function othersMined(client: Client, account: Address, signal?: Abo
   const own = sameAddress(client.address, account) ? (client.tx?.pending().length ?? 0) : 0;
   const [before, sent] = await look();
   if (sent - own <= before) return;
-  for (const start = performance.now(); performance.now() - start < PENDING_MS; ) {
+  for (const start = performance.now(); performance.now() - start < PENDING_MS;) {
     await sleep(client.pollingMs, signal);
     const [mined, pending] = await look();
     if (mined >= sent || pending <= mined) return;

@@ -161,7 +161,7 @@ class Asking {
     const source = contractEvents(client, resolverAt(this.#state.spec.resolver));
     const reader = new EventReader(client, source, { fromBlock: this.#state.postedBlock });
     let going = this.#lacking;
-    for (let told = 0; going.length > 0; ) {
+    for (let told = 0; going.length > 0;) {
       // Read before the events: what was overdue at that time is so whatever they tell.
       const now = await chainTime(client, signal);
       for await (const { events, rewoundTo } of reader.read(signal)) {

@@ -48,7 +48,7 @@ async function refutedElsewhere(client: Client, state: JobState, signal: AbortSi
   const refuted = new Set<Address>();
   const toBlock = progressOf(state, Date.now() / 1000).done ? state.timeline.at(-1)?.log.blockNumber : state.block;
   const span = { fromBlock: state.postedBlock, toBlock, signal };
-  for (const rest = [...workers]; rest.length > 0; ) {
+  for (const rest = [...workers]; rest.length > 0;) {
     const fields = [undefined, undefined, rest.splice(0, OWNERS_AT_ONCE)];
     for await (const { jobId, owner } of eventsNamed(client, "market", ["AssignmentRefuted"], fields, span)) {
       if (jobId !== state.jobId) refuted.add(owner);

@@ -12,7 +12,7 @@ export class ByteReader {
   /** The next bytes, which stay unread. Fewer only at the end. */
   async peek(length: number): Promise<Uint8Array> {
     const pieces = [this.#buffer];
-    for (let bytes = this.#buffer.length; bytes < length; ) {
+    for (let bytes = this.#buffer.length; bytes < length;) {
       const { done, value } = await this.#source.next();
       if (done) break;
       pieces.push(value);

@@ -183,7 +183,7 @@ async function* arrayPieces(
   if (one.ranges.some(({ from }, at) => from !== other.ranges[at]?.from)) yield "bytes";
   await Promise.all([a.read(one.start), b.read(other.start)]);
   for (const range of one.ranges.toSorted((x, y) => x.from - y.from)) {
-    for (let at = range.from; at < range.to; ) {
+    for (let at = range.from; at < range.to;) {
       // A short last piece would have too few values to show their scale.
       const length = range.to - at < 2 * PIECE_BYTES ? range.to - at : PIECE_BYTES;
       const own = await a.read(length);
@@ -216,7 +216,7 @@ async function* textPieces(a: ByteReader, b: ByteReader, { tolerance, mask }: Le
 
 /** The longest starts of two texts that end with a separator, and have equally many. */
 function cutsAt(separator: number, a: Uint8Array, b: Uint8Array): readonly [number, number] {
-  for (let cuts: readonly [number, number] = [0, 0]; ; ) {
+  for (let cuts: readonly [number, number] = [0, 0]; ;) {
     const next = [a.indexOf(separator, cuts[0]) + 1, b.indexOf(separator, cuts[1]) + 1] as const;
     if (next.includes(0)) return cuts;
     cuts = next;

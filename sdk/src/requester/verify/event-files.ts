@@ -58,7 +58,7 @@ function eventOf(record: Uint8Array, mask: ClockMask): Event {
 
 /** Yields undefined at a damaged record. */
 function* eventsOf(file: Uint8Array, mask: ClockMask): Generator<Event | undefined, void> {
-  for (let at = 0; at < file.length; ) {
+  for (let at = 0; at < file.length;) {
     const length = checkedPart(file, at, LENGTH_BYTES);
     at += LENGTH_BYTES + CHECKSUM_BYTES;
     const record = length && checkedPart(file, at, Number(viewOf(length).getBigUint64(0, true)));

@@ -146,7 +146,7 @@ export class MemberPool extends RpcPool {
     const { rounds, backoffMs } = this.options;
     const { signal } = this.closed;
     const isLogs = payload.method === "eth_getLogs";
-    for (let round = 1, waits = 1; ; ) {
+    for (let round = 1, waits = 1; ;) {
       const now = steadyNow();
       if (isLogs) for (const voice of this.endpoints) void voice.retryLogs(now, signal);
       const believed = inOrder(this.endpoints).filter((voice) => !isLogs || voice.tellsLogs(now));

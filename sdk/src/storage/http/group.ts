@@ -48,7 +48,7 @@ export function anyMember(first: string, others: readonly string[]): Storage {
   let current = at(first);
 
   async function ask<T>(work: (storage: Required<Storage>) => Promise<T>, { signal }: AbortOptions = {}): Promise<T> {
-    for (let left = [first, ...others]; ; ) {
+    for (let left = [first, ...others]; ;) {
       const { url, storage } = current;
       try {
         return await work(storage);

@@ -29,11 +29,11 @@ export async function storeResumed(
   async function* pieces(): AsyncGenerator<Uint8Array> {
     yield concat([inputsChunkHeader([prefix.length + length]), prefix]);
     let rest: Uint8Array = new Uint8Array(0);
-    for (let at = offset, end = offset + length; at < end; ) {
+    for (let at = offset, end = offset + length; at < end;) {
       const piece = await bundle.read(at, Math.min(end - at, LEAF_BYTES - (at % LEAF_BYTES)));
       at += piece.length;
       // A part is as long as the prefix, except the last.
-      for (rest = concat([rest, piece]); rest.length >= (at < end ? prefix.length : 1); ) {
+      for (rest = concat([rest, piece]); rest.length >= (at < end ? prefix.length : 1);) {
         parts.push(checkpointPart(rest.subarray(0, prefix.length), length));
         rest = rest.subarray(prefix.length);
       }

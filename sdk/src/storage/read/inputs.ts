@@ -144,7 +144,7 @@ class Reader implements InputsReader {
       throw new RangeError(`no tasks ${from} to ${to} among ${taskCount}`);
     }
     const tasks: StoredTask[] = [];
-    for (let index = from; index < to; ) {
+    for (let index = from; index < to;) {
       const at = Math.floor(index / chunkTasks);
       const { regions } = await this.#chunk(at, signal);
       const end = Math.min(to, (at + 1) * chunkTasks);

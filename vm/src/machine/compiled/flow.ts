@@ -58,7 +58,7 @@ export function flowOf(next: Graph): Flow | undefined {
     return a;
   };
   dominator[0] = 0;
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const node of order) {
       if (node === 0) continue;

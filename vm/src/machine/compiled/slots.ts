@@ -122,7 +122,7 @@ export class Slots {
   /** Views that are read after each block's beginning, before they are written. */
   #follow(access: readonly Access[], blocks: readonly Block[]): Uint32Array[] {
     const live = blocks.map(() => new Uint32Array((this.views.length + 31) >> 5));
-    for (let changed = true; changed; ) {
+    for (let changed = true; changed;) {
       changed = false;
       for (let index = blocks.length - 1; index >= 0; index--) {
         const block = blocks[index] as Block;
@@ -185,7 +185,7 @@ function viewsOf(access: readonly Access[]): View[] {
   };
   for (const { reads } of access) for (const { slot, type } of reads) typesOf(slot).add(type);
   const moves = access.filter(({ copies }) => copies.length > 0);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { copies, writes } of moves) {
       const wanted = copiedAs([...typesOf(writes)]);

@@ -122,7 +122,7 @@ export class Store {
   /** A copy of bytes. */
   read(region: number, at: number, length: number): Uint8Array {
     const bytes = new Uint8Array(length);
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       const from = (at + done) % PAGE;
       const count = Math.min(PAGE - from, length - done);
       bytes.set(this.page(region, Math.floor((at + done) / PAGE)).subarray(from, from + count), done);
@@ -136,7 +136,7 @@ export class Store {
     if (region === Region.memory && !this.instance.reserveGuest(Math.ceil((at + bytes.length) / GRANULE))) {
       throw noMemory();
     }
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const from = (at + done) % PAGE;
       const count = Math.min(PAGE - from, bytes.length - done);
       this.bytes.set(bytes.subarray(done, done + count), this.#writable(region, at + done));

@@ -82,7 +82,7 @@ export class Machine extends HashedMachine implements AnyMachine {
 
   /** Runs until it ends, or for so many steps. */
   run(maxSteps = Number.POSITIVE_INFINITY): void {
-    for (let left = maxSteps; left > 0 && !this.#ended; ) {
+    for (let left = maxSteps; left > 0 && !this.#ended;) {
       const done = this.#stride(Math.min(left, STRIDE));
       this.steps += done;
       left -= done;

@@ -119,7 +119,7 @@ export class Region {
 
   /** Writes bytes, from the first to the last. */
   write(at: number, bytes: Uint8Array): void {
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const from = (at + done) % PAGE_BYTES;
       const count = Math.min(PAGE_BYTES - from, bytes.length - done);
       const page = this.#opened(Math.floor((at + done) / PAGE_BYTES));
@@ -131,7 +131,7 @@ export class Region {
   /** A copy of `length` bytes. */
   read(at: number, length: number): Uint8Array {
     const bytes = new Uint8Array(length);
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       const from = (at + done) % PAGE_BYTES;
       const count = Math.min(PAGE_BYTES - from, length - done);
       const page = this.#pages[Math.floor((at + done) / PAGE_BYTES)];

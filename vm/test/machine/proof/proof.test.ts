@@ -22,7 +22,7 @@ describe("machine: proofs", function () {
       const machine = new Machine(image, task);
       const roots = new Map(program.states.map(({ step, root }) => [step, root]));
       const id = programIdOf(bytes(program.imageRoot), MACHINE_VERSION, MACHINE_LIMITS);
-      for (let ended = false; !ended; ) {
+      for (let ended = false; !ended;) {
         ended = machine.ended;
         const root = ended ? undefined : roots.get(machine.steps);
         if (root !== undefined) expect(hex(machine.stateRoot()), program.name).to.equal(root);

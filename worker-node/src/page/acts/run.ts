@@ -115,7 +115,7 @@ export async function stop(context: CommandContext): Promise<void> {
   // Windows has no signal that asks: it would end the worker with all that it holds.
   if (pid === undefined || process.platform === "win32") throw elsewhere(pid);
   process.kill(pid, "SIGTERM");
-  for (const until = Date.now() + 2 * DRAIN_SECONDS * 1000; await runs(context); ) {
+  for (const until = Date.now() + 2 * DRAIN_SECONDS * 1000; await runs(context);) {
     if (Date.now() > until) throw elsewhere(pid);
     await sleep(LOOK_MS, undefined, { signal });
   }

@@ -94,7 +94,7 @@ export class Shelf {
   async *pieces(from: bigint): AsyncGenerator<Piece> {
     const sql = `SELECT number, snapshot, data FROM conun_journal WHERE operator = $1 AND number >= $2::bigint
       ORDER BY number LIMIT ${PAGE}`;
-    for (let next = from; ; ) {
+    for (let next = from; ;) {
       type Row = { number: string; snapshot: string | null; data: Buffer };
       const rows = await this.#ask<Row>(sql, [this.#operator, next]);
       for (const { number, snapshot, data } of rows) {

@@ -69,7 +69,7 @@ export class Helper {
   async #run(over: AbortSignal): Promise<void> {
     const computer = new Computer();
     over.addEventListener("abort", () => computer.close(), { once: true });
-    for (let failures = 0; !over.aborted; ) {
+    for (let failures = 0; !over.aborted;) {
       await this.#whileHeld(over);
       const rest = new AbortController();
       const end = effect(() => {

@@ -44,7 +44,7 @@ export async function holdSeed(client: Conun["client"], command: PostingCommand)
     await own[Symbol.asyncDispose]();
     return undefined;
   };
-  for (const candidates = [...unfinished, unused]; ; ) {
+  for (const candidates = [...unfinished, unused]; ;) {
     const held = await take(candidates.shift() ?? drawSeed());
     if (held !== undefined) return held;
   }

@@ -61,7 +61,7 @@ export async function entryOf(
 }
 
 async function* bytesOf(file: FileHandle, start: number, size: number): AsyncGenerator<Buffer> {
-  for (let done = 0; done < size; ) {
+  for (let done = 0; done < size;) {
     const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, size - done));
     const { bytesRead } = await file.read(chunk, 0, chunk.length, start + done);
     if (bytesRead === 0) throw new Error("a file is shorter than expected");

@@ -155,7 +155,7 @@ async function rowsOf(lines: TableLines, head: TableHead): Promise<{ rows: CsvRe
   const reading = tableRows(lines, head, false, (next) => {
     line = next;
   });
-  for (const rows: CsvRecord[] = []; ; ) {
+  for (const rows: CsvRecord[] = []; ;) {
     const { done, value } = await reading.next();
     if (done) return { rows, left: value };
     if (rows.push({ line, cells: value }) > MAX_ROWS) await reading.throw(tooManyRows());
