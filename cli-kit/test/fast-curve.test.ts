@@ -15,7 +15,8 @@ function outcomeOf(work) {
   try {
     return work();
   } catch (error) {
-    return `error: ${error.message}`;
+    // The two builds of ethers may report different versions.
+    return `error: ${error.message.replace(/version=[\d.]+/, "")}`;
   }
 }
 

@@ -68,12 +68,13 @@ describe("release", function () {
     expect([program.length, program.readBigUInt64LE(288), program[296]]).to.deep.equal([5000, 0n, 7]);
   });
 
-  it("has for each platform a Node of the pinned major version that is not older than the pinned one", () => {
-    const pinned: string = JSON.parse(readFileSync(at("package.json"), "utf8")).devDependencies.node;
+  it("has for each platform a Node of the pinned major version that is not older than the least one", () => {
+    const { devDependencies, engines } = JSON.parse(readFileSync(at("package.json"), "utf8"));
+    const [pinned, least] = [devDependencies.node, engines.node.replace(">=", "")];
     const number = (version: string): number => version.split(".").reduce((sum, part) => sum * 1000 + Number(part), 0);
     for (const { name, version } of Object.values(NODE_PACKAGES)) {
       expect(version.split(".")[0], name).to.equal(pinned.split(".")[0]);
-      expect(number(version), name).to.be.at.least(number(pinned));
+      expect(number(version), name).to.be.at.least(number(least));
     }
   });
 

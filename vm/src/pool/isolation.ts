@@ -4,7 +4,7 @@ import { stackReserveOf } from "./stack-reserve.ts";
 
 /** What keeps an executor apart, beside that a program can import nothing but the host words. */
 export interface Isolation {
-  /** `namespace`: an empty network namespace of its own (Linux); `none`: only that nothing in the process asks for a network. */
+  /** `namespace`: an empty network namespace of its own (Linux); `none`: only Node's permission model forbids connections. */
   readonly network: "namespace" | "none";
   /** `rlimit`: the kernel refuses data beyond the cap (Linux); `engine`: the engine refuses pages beyond it. */
   readonly memory: "rlimit" | "engine";

@@ -14,10 +14,10 @@ interface Findings {
   readonly [attempt: string]: string;
 }
 
-/** Runs `probe.mjs` with just the means that an executor has. */
-async function probe(port: number, namespaces: boolean): Promise<Findings> {
+/** Runs `probe.mjs` with just the means that an executor has, and with further flags of Node. */
+async function probe(port: number, namespaces: boolean, ...flags: string[]): Promise<Findings> {
   const { file, args, env } = executorCommand(256, 0, namespaces);
-  const changed = [...args.slice(0, -2), path("probe.mjs"), String(port)];
+  const changed = [...args.slice(0, -2), ...flags, path("probe.mjs"), String(port)];
   const child = spawn(file, changed, { env, cwd: "/", stdio: ["ignore", "pipe", "inherit", "pipe", "pipe"] });
   child.once("exit", () => (child.stdio[4] as Writable).end("over\n"));
   const said = await text(child.stdout as Readable);
@@ -49,15 +49,16 @@ describe("pool: isolation", function () {
     });
   });
 
-  it("where namespaces work, it has no network", async function () {
+  it("where namespaces work, it has no network, even if Node allowed one", async function () {
     if (!namespacesWork()) this.skip();
     const server = createServer((socket) => socket.end());
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const address = server.address();
     const port = typeof address === "object" && address ? address.port : 0;
     try {
-      expect((await probe(port, false)).connect).to.equal("connected");
-      expect((await probe(port, true)).connect).to.not.equal("connected");
+      expect((await probe(port, false)).connect).to.equal("ERR_ACCESS_DENIED");
+      expect((await probe(port, false, "--allow-net")).connect).to.equal("connected");
+      expect((await probe(port, true, "--allow-net")).connect).to.not.equal("connected");
     } finally {
       server.close();
     }
