@@ -22,11 +22,6 @@ const COMPILERS: Readonly<Record<string, Compiler>> = {
   zig: { probe: "zig version", build: "zig build-exe mean.zig -target wasm32-wasi -lc -O ReleaseFast" },
 };
 
-/** Rust's target has another name before 1.78, which is Debian 12's. */
-const targets = spawnSync("rustc", ["--print", "target-list"], { encoding: "utf8" }).stdout ?? "";
-const named = (text: string) =>
-  targets.includes("wasm32-wasip1") ? text : text.replaceAll("wasm32-wasip1", "wasm32-wasi");
-
 describe("conun program", function () {
   this.timeout(120_000);
   const folder = temporaryFolder();
@@ -50,12 +45,11 @@ describe("conun program", function () {
     it(`new, check: a project in ${lang} says how it is compiled, and prints what it should`, async function () {
       await run("new", folder.path(lang), "--lang", lang);
       expect(await readFile(folder.path(lang, "README.md"), "utf8")).to.contain(build);
-      const shell = (command: string) =>
-        spawnSync(named(command), { shell: true, cwd: folder.path(lang), encoding: "utf8" });
+      const shell = (command: string) => spawnSync(command, { shell: true, cwd: folder.path(lang), encoding: "utf8" });
       if (shell(probe).status !== 0) this.skip();
       const built = shell(build);
       expect(built.status, built.stderr).to.equal(0);
-      const { code, stderr } = await check(lang, named(program));
+      const { code, stderr } = await check(lang, program);
       expect(code, stderr).to.equal(exitCode.ok);
     });
   }

@@ -6,7 +6,7 @@ import { folderOnce } from "../../sdk/src/node/packages/folders.ts";
 import { findMicromamba } from "../../sdk/src/node/packages/micromamba.ts";
 import { mustRun } from "../lib/run.ts";
 
-const FETCHED_GO = "1.26";
+const FETCHED_GO = "1.27";
 /** Without cgo a program is static, so it runs with any C library. */
 export const BUILD_VARIABLES = { CGO_ENABLED: "0", GOOS: "linux", GOARCH: "amd64", GOAMD64: "v1" };
 export const BUILD_FLAGS = ["-trimpath", "-pgo=off", "-ldflags=-s -w"];

@@ -86,7 +86,8 @@ puts format("%g", numbers.sum / numbers.size)
 const CARGO = `[package]
 name = "mean"
 version = "0.1.0"
-edition = "2021"
+edition = "2024"
+rust-version = "1.100"
 
 [profile.release]
 panic = "abort"
@@ -100,7 +101,7 @@ export const TEMPLATES = {
     program: "target/wasm32-wasip1/release/mean.wasm",
   },
   go: {
-    files: { "go.mod": "module mean\n\ngo 1.21\n", "main.go": GO },
+    files: { "go.mod": "module mean\n\ngo 1.27\n", "main.go": GO },
     build: "GOOS=wasip1 GOARCH=wasm go build -o mean.wasm",
     program: "mean.wasm",
   },
