@@ -27,7 +27,17 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.27"
+          # The repository has no Go module, and the programs that Go builds are cached below.
+          cache: false
+      - name: Use Rust 1.100
+        run: rustup toolchain install 1.100 --profile minimal --no-self-update && rustup default 1.100
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces that tests create
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npx -y pnpm@12 build:site
       - uses: actions/upload-pages-artifact@v3
         with:
