@@ -79,7 +79,7 @@ describe("geth and CometBFT", function () {
       (error) => error.message,
     );
   const problemWith = (cometbft: string) => {
-    script("geth", "echo Version: 1.17.11-stable");
+    script("geth", "echo Version: 1.17.12-stable");
     copyFileSync(cometbft, home.path("bin/cometbft"));
     return problem();
   };
@@ -130,7 +130,7 @@ describe("geth and CometBFT", function () {
 
   it("are judged by the program that a wrapper script starts", async () => {
     const [old, right] = [installed("0.40.0"), installed("0.40.1")];
-    script("geth", "echo Version: 1.17.11-stable");
+    script("geth", "echo Version: 1.17.12-stable");
     script("cometbft", `# before: ${old}\nexec "${right}" "$@"`);
     expect(await problem()).to.equal("none");
     symlinkSync(old, home.path("bin/real one"));
@@ -167,7 +167,7 @@ describe("geth and CometBFT", function () {
       .to.include("`go` is not on the PATH")
       .and.include("geth.ethereum.org/downloads");
     expect(await said({ GOPROXY: "off" }))
-      .to.include("geth 1.17.11 could not be installed")
+      .to.include("geth 1.17.12 could not be installed")
       .and.include("GOPROXY=off");
     script("go", "echo go version go1.19.8 linux/amd64");
     expect(await said({})).to.include("needs Go 1.21 or newer, and this is Go 1.19");
@@ -199,7 +199,7 @@ describe("geth and CometBFT", function () {
         });
     };
     expect([await start(false), await start(false, "n\n")]).to.deep.equal(["ENGINE_MISSING", "ENGINE_MISSING"]);
-    script("geth", "echo Version: 1.17.11-stable");
+    script("geth", "echo Version: 1.17.12-stable");
     expect(await start(false, "y\n")).to.equal("found");
     rmSync(home.path("bin/geth"));
     expect(await start(true)).to.equal("found");

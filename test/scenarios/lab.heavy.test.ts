@@ -129,7 +129,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await untilShown(desktop, MONITORING, "conun-worker status", { "process 31289": /process \d+/g });
     await untilShown(desktop, MONITORING, "conun-worker why");
     await untilShown(lab.server, MAINTENANCE, "conun network status", {
-      "ZZ 60 0 1.17.11 0.39.0": /ZZ +\d+ +0 +\S+ +\S+/g,
+      "ZZ 60 0 1.17.12 0.39.0": /ZZ +\d+ +0 +\S+ +\S+/g,
     });
     for (const [computer, line, plain, detail] of [
       [laptop, `conun job describe ${job}`, /used +less than 0.01 thread-hours/, /funded +[\d.]+ CON/],

@@ -9,7 +9,7 @@ import { moduleVersion } from "./build-info.ts";
 
 /** The versions that are tested, and the oldest that will do. */
 export const ENGINES = {
-  geth: { version: "1.17.11", least: "1.16.7", module: "github.com/ethereum/go-ethereum/cmd/geth" },
+  geth: { version: "1.17.12", least: "1.16.7", module: "github.com/ethereum/go-ethereum/cmd/geth" },
   cometbft: { version: "0.40.1", least: "0.40.1", module: "github.com/cometbft/cometbft/cmd/cometbft" },
 } as const;
 
