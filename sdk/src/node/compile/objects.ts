@@ -75,6 +75,7 @@ export async function compileObjects(
     ...[`-ffile-prefix-map=${zig.lib}=lib`, `-ffile-prefix-map=${headers}=lib`, `-ffile-prefix-map=${folder}=.`],
   ];
   const includes = ["libcxx", "libcxxabi"].flatMap((library) => ["-I", join(zig.lib, library, "include")]);
+  // From C++23 on, the headers of libc++ include fewer others, which breaks programs that rely on an indirect include.
   const cxx = ["-x", "c++", "-std=gnu++20", "-fwasm-exceptions", ...includes, ...LIBCXX, ...cxxFlags];
   const objects = files.map((_, index) => join(to, `${index}.o`));
   const queue = files.entries();

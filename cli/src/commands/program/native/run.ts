@@ -28,6 +28,9 @@ export interface NativeRun extends Run {
 /** The start of a string literal that names one of the sandbox's folders. */
 const SANDBOX_PATH = /(["'`])\/(data|out)(?=[/"'`])/g;
 const COPY = { dereference: true, mode: constants.COPYFILE_FICLONE };
+/** The standards of the sandbox's compiler. A system's compiler may default to others, as GCC 16 does to C23. */
+const AS_C = ["-x", "c", "-std=gnu17"];
+const AS_CXX = ["-x", "c++", "-std=gnu++20"];
 
 /**
  * Runs a program once, outside the sandbox, in a temporary folder that holds a copy of its files.
@@ -91,18 +94,25 @@ async function commandOf(task: NativeTask, root: string): Promise<string[]> {
 
   const executable = join(root, "program.exe");
   const headers = new Set([".", "include", "src", ...names.map(dirname)]);
-  const command = [
-    ...[tool, "-O2", "-w", ...(language === "cxx" ? ["-std=gnu++20"] : [])],
-    ...[...headers].map((one) => `-I${resolve(folder ?? ".", one)}`),
-    ...(process.env.CONUN_CFLAGS?.match(/\S+/g) ?? []).filter((flag) => flag !== "-msimd128"),
-    ...names.flatMap((one) => ["-x", one.endsWith(".c") ? "c" : "c++", join(work, one)]),
-    ...["-o", executable, "-lm", "-pthread"],
-  ];
-  const { exit, stderr } = await runLimited(command, { ...task, cwd: process.cwd(), stdin: undefined });
-  if (exit === 0) return [executable];
-  throw cliError("PROGRAM_FAILED", `${tool} cannot compile ${name}:\n${wordsOf(Buffer.from(stderr))}`, {
-    hint: "Choose another compiler with --interpreter, or add flags with CONUN_CFLAGS.",
-  });
+  const includes = [...headers].map((one) => `-I${resolve(folder ?? ".", one)}`);
+  const flags = (process.env.CONUN_CFLAGS?.match(/\S+/g) ?? []).filter((flag) => flag !== "-msimd128");
+  const compile = async (...args: string[]): Promise<void> => {
+    const command = [tool, "-O2", "-w", "-pthread", ...args];
+    const { exit, stderr } = await runLimited(command, { ...task, cwd: process.cwd(), stdin: undefined });
+    if (exit === 0) return;
+    throw cliError("PROGRAM_FAILED", `${tool} cannot compile ${name}:\n${wordsOf(Buffer.from(stderr))}`, {
+      hint: "Choose another compiler with --interpreter, or add flags with CONUN_CFLAGS.",
+    });
+  };
+  // Each file is compiled alone, because clang refuses one language's standard for a file in the other.
+  const objects: string[] = [];
+  for (const one of names) {
+    const object = join(root, `${objects.length}.o`);
+    await compile("-c", ...(one.endsWith(".c") ? AS_C : AS_CXX), ...includes, ...flags, join(work, one), "-o", object);
+    objects.push(object);
+  }
+  await compile(...objects, ...flags, "-o", executable, "-lm");
+  return [executable];
 }
 
 async function runLimited(command: readonly string[], options: ProcessOptions): Promise<ProcessResult> {
