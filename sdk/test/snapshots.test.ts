@@ -121,6 +121,8 @@ def f():\n  import pandas\nimport tqdm`;
     });
     const pooled = Buffer.from("import json\nfrom multiprocessing import Pool");
     expect(pythonNeeds(pooled, new Map(), []).science).to.deep.equal(["multiprocessing"]);
+    const lazy = Buffer.from("import os; lazy import numpy\nlazy from scipy import stats\nimport lazy");
+    expect(pythonNeeds(lazy, new Map(), [])).to.deep.equal({ science: ["numpy", "scipy"], imports: ["os", "lazy"] });
   });
 
   it("choose Python 3.12 only for a removed module that the script needs and does not bring", () => {

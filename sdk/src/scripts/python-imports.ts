@@ -9,7 +9,9 @@ export interface PythonImport {
 }
 
 const COMMENTS_AND_STRINGS = /#.*|"""[\s\S]*?"""|'''[\s\S]*?'''|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
-const IMPORT = /(^|[;:])([ \t]*)(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import\b[ \t]*(\([^)]*\)|[^;\n]+)/gmu;
+/** `lazy` counts as indentation: like an import in a function, it may never load its module. */
+const IMPORT =
+  /(^|[;:])([ \t]*(?:lazy[ \t]+)?)(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import\b[ \t]*(\([^)]*\)|[^;\n]+)/gmu;
 const IMPORT_BY_NAME = /\b(?:import_module|__import__)\(\s*["']([\p{L}_][\p{L}\p{N}_.]*)["']/gu;
 const AFTER_TRY = /\btry[ \t]*:?\s*$/;
 /** Characters before a statement in which its `try` is looked for. */
@@ -22,7 +24,7 @@ export function pythonImports(text: string): PythonImport[] {
   const stated = [...code.matchAll(IMPORT)].flatMap(({ 0: all, 1: lead, 2: indent, 3: from, 4: list = "", index }) => {
     const between = code.slice(Math.max(before.end, index - NEAR), index);
     const follows = index - before.end <= NEAR && between.trim() === "" && lead !== ":";
-    const isTop = lead === "" ? indent === "" : follows && before.place === "top";
+    const isTop = lead === "" ? indent === "" : follows && before.place === "top" && !indent?.includes("lazy");
     const place = isTop ? "top" : AFTER_TRY.test(between) || (follows && before.place === "tried") ? "tried" : "inner";
     before = { end: index + all.length, place };
     const names = list.split(",").flatMap((one) => /[\p{L}\p{N}_.]+/u.exec(one) ?? []);
