@@ -8,7 +8,7 @@ import type { BenchContext, Row } from "../lib/report.ts";
 import { withLab } from "./lab.ts";
 
 const script = (factor: number): string =>
-  `# /// script\n# dependencies = ["numpy==2.4.6"]\n# ///\nimport numpy\nprint(numpy.arange(int(input())).sum() * ${factor})\n`;
+  `# /// script\n# dependencies = ["numpy==2.6.0"]\n# ///\nimport numpy\nprint(numpy.arange(int(input())).sum() * ${factor})\n`;
 
 export const editRows = ({ signal }: BenchContext): Promise<Row[]> =>
   withLab(async ({ env, folder }) => {

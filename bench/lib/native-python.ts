@@ -4,11 +4,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { conunPaths } from "@conun/sdk/node";
 
-export const DASK_VERSION = "2026.11.0";
+export const DASK_VERSION = "2027.1.0";
 const PACKAGES = [
   `dask[distributed]==${DASK_VERSION}`,
   "hyperqueue==0.27.0",
-  "numpy==2.4.6",
+  "numpy==2.6.0",
+  // The same fits run on Dask and in the sandbox, whose engine has this version.
   "scikit-learn==1.9.1",
   "tqdm==4.70.2",
 ];

@@ -1,5 +1,5 @@
 # /// script
-# dependencies = ["numpy==2.4.6", "scikit-learn==1.9.1"]
+# dependencies = ["numpy==2.6.0", "scikit-learn==1.9.1"]
 # ///
 """Each line of input names a step and its arguments; each line of output is that step's result, as JSON."""
 
