@@ -15,7 +15,7 @@ class Numpy(unittest.TestCase):
         everything, inputs = script["everything"], script["INPUTS"]
         [(tables, others)] = conun.map(lambda tables, *rest: (tables, everything(*rest)), [TABLES], *inputs)
         assert_same_tables(*tables)
-        self.assertEqual(others, next(map(everything, *inputs)))
+        self.assertEqual(others, next(map(everything, *inputs, strict=True)))
 
     def test_results_of_scipy_keep_their_names(self):
         def fit(top):

@@ -116,7 +116,7 @@ class Changes(Scripts):
             ("column.values", lambda column: column.update([1, 2]), table().x.copy()),
             ("args[0]", list.sort, [2, 1]),
             ("trial['signal']", lambda trial: trial["signal"][:, 1].fill(1), {"signal": numpy.zeros((2**16 - 1, 4))}),
-            ("rows[0]", lambda rows: rows[0].resize(9), [numpy.zeros(2)]),
+            ("rows[0]", lambda rows: rows[0].resize(9, refcheck=False), [numpy.zeros(2)]),
             ("frame", lambda frame: frame.pop("x"), table()),
             ("frame['x']", lambda frame: frame.update({"x": [1, 2]}), table()),
             ("frame['site']", lambda frame: frame.update({"site": ["a", "b"]}), table()),

@@ -170,10 +170,16 @@ class InnerPools(Scripts):
             def cubes(n):
                 with multiprocessing.Pool(2) as pool, concurrent.futures.ProcessPoolExecutor(1) as executor:
                     return pool.map(cube, range(n)), executor.submit(main, n).result().volume
+
+            def cubes_in_sandbox(n):
+                # The sandbox's pools run in the task's own process. Of CPython's methods, only a fork is like that.
+                multiprocessing.set_start_method("fork")
+                return cubes(n)
         """)
         calls = Calls(pool="lab", native=True)
         calls.submit(script.cubes, 3)
-        for parcel in calls.parcel(), Parcel(script.cubes, [(3,)], is_native=True), Parcel(script.cubes, [(3,)]):
+        maps = Parcel(script.cubes, [(3,)], is_native=True), Parcel(script.cubes_in_sandbox, [(3,)])
+        for parcel in calls.parcel(), *maps:
             self.assertEqual(results_of(parcel), [([0, 1, 8], 27)])
 
     def test_so_it_does_to_a_pool_of_new_interpreters_which_draw_different_numbers(self):

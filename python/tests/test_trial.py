@@ -6,6 +6,7 @@ import datetime
 import hashlib
 import logging
 import math
+import multiprocessing
 import os
 import random
 import shutil
@@ -72,7 +73,7 @@ class Comparison(unittest.TestCase):
 
     def test_rounding_order_of_keys_and_widths_are_allowed_for(self):
         for one, other in [
-            (sum([0.1] * 10), 1.0),
+            (0.7 + 0.1, 0.8),
             ([NAN, 1e-17, 1j], [NAN, 0.0, 1.0000000001j]),
             ({"a": {8, 0}, "b": 2}, {"b": 2, "a": {0, 8}}),
             (numpy.datetime64(1, "s"), numpy.datetime64(10**9, "ns")),
@@ -105,6 +106,14 @@ class Trials(Project):
     def test_equal_results_errors_and_random_draws_pass(self):
         dice = random.Random()
         self.assertEqual(verdicts(lambda x: (1 / x, random.random(), dice.random()), [1, 0]), [None, None])
+
+    def test_a_function_may_start_a_pool(self):
+        def total(count):
+            with multiprocessing.Pool(1) as pool:
+                return sum(pool.map(abs, range(count)))
+
+        trial = tried(Parcel(total, [(4,)]))
+        self.assertEqual([one.shown for one in trial.reports.values()], ["6"], trial.obstacle)
 
     def test_both_values_and_the_cause_are_shown(self):
         path = str(self.folder / "rate.txt")
@@ -209,7 +218,7 @@ class Certainty(Project):
                 (timed, (1, 0.5, "took 0.5 s")),
                 (lambda _: time.perf_counter_ns(), 1),
                 (lambda _: datetime.datetime.now(), datetime.datetime(2000, 1, 1, microsecond=1)),
-                (lambda _: f"{sum([0.1] * 10)!r:.12}", "1.0"),
+                (lambda _: f"{0.7 + 0.1!r:.12}", "0.8"),
                 (lambda _: 1.0, 1.00001),
                 (lambda x: {"residual": math.sin(x) / 1e9, "steps": 12}, {"residual": 2e-9, "steps": 13}),
                 (lambda x: {"last": chaotic(x), "steps": 12}, {"last": 2.0, "steps": 13}),

@@ -22,7 +22,7 @@ from graphs import Key, Node, Tally, described, graph
 from pandas.tests.extension.decimal.array import DecimalArray
 from scipy import sparse
 from tables import ARRAYS, FRAME, SUBCLASSES
-from tasks import called, results_of
+from tasks import called
 
 import conun
 from conun.decoding import Decoder
@@ -161,12 +161,11 @@ class RoundTrip(unittest.TestCase):
             self.assertEqual((repr(got), repr(got.dtype)), (repr(wanted), repr(wanted.dtype)))
             self.assertEqual(alignment_of(got.dtype), alignment_of(wanted.dtype))
 
-    def test_a_group_of_groupby_is_refused_by_name_except_for_a_container(self):
+    def test_an_iterator_of_itertools_is_refused_by_name(self):
         groups = itertools.groupby("aab")
         self.assertRaisesRegex(conun.CannotTravel, "itertools.groupby .* pass a list", conun.map, len, groups)
-        self.assertEqual(called(next, itertools.count(3)), 3)
-        parcel = Parcel(lambda _, group: list(group), itertools.groupby("aab"), is_native=True)
-        self.assertEqual(results_of(parcel), [["a", "a"], ["b"]])
+        with self.assertRaisesRegex(conun.CannotTravel, "itertools.count .* pass a list"):
+            Parcel(next, [(itertools.count(3),)], is_native=True)
 
     def test_arrays_are_binary(self):
         array = numpy.random.default_rng(0).random(10_000, "f4")

@@ -17,7 +17,7 @@ interface PythonName {
 /** By qualified name, such as `conun.Results.cancel`. */
 export type PythonOffer = Readonly<Record<string, PythonName>>;
 
-/** The public API of a checkout's Python package. Needs Python 3.11 or later. */
+/** The public API of a checkout's Python package. Needs Python 3.15 or later. */
 export function pythonOf(root: string): PythonOffer {
   const env = { ...process.env, PYTHONPATH: join(root, "python", "src") };
   // -B writes no bytecode into the checkout; -P keeps this folder off the import path.

@@ -28,7 +28,7 @@ export interface Python {
   examples(info: string, page?: string): Promise<Said[]>;
 }
 
-/** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.11. */
+/** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.15. */
 export function installedPython(devOptions: readonly string[] = []): Python {
   let network: DevNetwork;
   /** A path in the folder that the files of one test run share. */
@@ -63,7 +63,7 @@ export function installedPython(devOptions: readonly string[] = []): Python {
   }
 
   before(async function () {
-    if (spawnSync("python3", ["-c", "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"]).status !== 0)
+    if (spawnSync("python3", ["-c", "import ensurepip, sys; sys.exit(sys.version_info < (3, 15))"]).status !== 0)
       this.skip();
     network = await startDev(1, 0, devOptions);
     const { path } = network;

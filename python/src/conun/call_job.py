@@ -42,7 +42,7 @@ class CallJob:
     """Its thread calls on_open when `stream` takes calls, and on_end when the command has ended."""
 
     def __init__(
-        self, calls: list[Call], shared: Shared, on_open: Callable[[], None], on_end: Callable[["CallJob"], None]
+        self, calls: list[Call], shared: Shared, on_open: Callable[[], None], on_end: Callable[[CallJob], None]
     ) -> None:
         self._calls, self._shared, self._on_open, self._on_end = calls, shared, on_open, on_end
         # By the index of their task. Each is dropped when it has its result.

@@ -14,7 +14,7 @@ MAX_IDLE_STREAMS = 4
 EXIT_SECONDS = 0.5
 
 # When each open stream was last in use.
-_used_at: dict["CallStream", float] = {}
+_used_at: dict[CallStream, float] = {}
 
 
 class CallStream:

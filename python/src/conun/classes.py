@@ -1,11 +1,13 @@
 """Sends classes without what Python has written into them: that has no text, and the workers' Python writes its own."""
 
+import annotationlib
 import collections
 import dataclasses
 import enum
 import inspect
 import itertools
 import types
+import typing
 import weakref
 from typing import Any
 
@@ -19,7 +21,7 @@ OF_MEMBERS = {"_name_", "_value_", "_sort_order_", "_inverted_", "__objclass__"}
 OPTIONS = "init", "repr", "eq", "order", "unsafe_hash", "frozen"
 
 _sent_names: weakref.WeakKeyDictionary[type, str] = weakref.WeakKeyDictionary()
-_definitions: dict[str, "itertools.count[int]"] = collections.defaultdict(lambda: itertools.count(1))
+_definitions: dict[str, itertools.count[int]] = collections.defaultdict(lambda: itertools.count(1))
 
 
 def sent_name(kind: type) -> str:
@@ -58,10 +60,18 @@ def portable(kind: type, reduced: tuple[Any, ...], hints: dict[str, Any]) -> tup
 
 
 def annotations_of(value: Any) -> dict[str, Any]:
+    """One that cannot be evaluated, as with an import under `TYPE_CHECKING`, is given as its text."""
     try:
-        return dict(inspect.get_annotations(value))
-    except NameError:  # from Python 3.14 on they are evaluated only now
-        return {}
+        return annotationlib.get_annotations(value)
+    except Exception:
+        found = annotationlib.get_annotations(value, format=annotationlib.Format.FORWARDREF)
+        texts = annotationlib.get_annotations(value, format=annotationlib.Format.STRING)
+        return {name: texts[name] if has_forward_reference(one) else one for name, one in found.items()}
+
+
+def has_forward_reference(hint: Any) -> bool:
+    parts = hint if isinstance(hint, list) else typing.get_args(hint)
+    return isinstance(hint, annotationlib.ForwardRef) or any(map(has_forward_reference, parts))
 
 
 def enum_state(kind: type[enum.Enum], attributes: dict[str, Any]) -> tuple[Any, ...]:

@@ -27,7 +27,7 @@ def ask(*arguments: str, group: str = "job") -> dict[str, Any]:
     raise failure_of(f"{group} {arguments[0]}", ended.stderr)
 
 
-def lines_of(*arguments: str) -> Generator[dict[str, Any], None, None]:
+def lines_of(*arguments: str) -> Generator[dict[str, Any]]:
     """The JSON lines of a command that only reads, as they come. Leaving the loop ends it."""
     words = json_command("job", *arguments)
     with (

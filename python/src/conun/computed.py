@@ -22,7 +22,7 @@ class Computed:
     is_watched: bool
 
     @staticmethod
-    def of(holder: Any, name: str, label: str, pickled: bytes | None, is_watched: bool) -> "Computed":
+    def of(holder: Any, name: str, label: str, pickled: bytes | None, is_watched: bool) -> Computed:
         """holder: a module or class."""
         value = vars(holder)[name]
         if pickled is None or hash(pickled) not in _digests:

@@ -176,6 +176,8 @@ class Reader:
                 return tuple(parts)
             case "frozenset", *_:
                 return frozenset(checked_keys(parts))
+            case "frozendict", *_:
+                return frozendict(zip(checked_keys(parts[::2]), parts[1::2], strict=True))
             case "ref", int(label) if label in self._shared:
                 return self._shared[label]
             case "last", *_, last:
@@ -193,7 +195,7 @@ class Reader:
                 return library_value(kind, *parts)
             case _ if kind in MAKERS:
                 make, wanted = MAKERS[kind]
-                if len(parts) == len(wanted) and all(map(isinstance, parts, wanted)):
+                if len(parts) == len(wanted) and all(map(isinstance, parts, wanted, strict=True)):
                     return make(*parts)
         raise ValueError(UNKNOWN)
 

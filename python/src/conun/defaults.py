@@ -15,7 +15,7 @@ from .remote.objects import attributes_of
 UNKNOWN = object()
 # An undecorated `def`.
 DEFINED = object()
-CONSTRUCTORS = dict, list, set, frozenset, tuple, int, float, types.SimpleNamespace
+CONSTRUCTORS = dict, frozendict, list, set, frozenset, tuple, int, float, types.SimpleNamespace
 OPERATIONS = ast.Constant, ast.List, ast.Tuple, ast.Set, ast.Dict, ast.BinOp, ast.UnaryOp, ast.Call, ast.Name
 SYNTAX = ast.Attribute, ast.keyword, ast.operator, ast.unaryop, ast.Load
 
@@ -78,10 +78,10 @@ def is_same(default: Any, value: Any) -> bool:
     """Stricter than `==`: types and the order of keys count."""
     if default is value or type(default) is not type(value):
         return default is value
-    if isinstance(default, dict):
+    if isinstance(default, (dict, frozendict)):
         return is_same(list(default.items()), list(value.items()))
     if isinstance(default, (list, tuple)):
-        return len(default) == len(value) and all(map(is_same, default, value))
+        return len(default) == len(value) and all(map(is_same, default, value, strict=True))
     if dataclasses.is_dataclass(default) or isinstance(default, types.SimpleNamespace):
         return is_same(attributes_of(default), attributes_of(value))
     return isinstance(default, (numbers.Number, str, bytes, set, frozenset)) and default == value

@@ -69,8 +69,8 @@ def matching(code: CodeType, sources: Iterable[str], name: str) -> tuple[str, Co
 def describe_edit(source: Source) -> str | None:
     """Names an edit outside of functions. Only the bytecode that Python cached on import shows it."""
     try:
-        cached = Path(vars(sys.modules[source.module])["__cached__"]).read_bytes()
-    except (KeyError, OSError, TypeError):
+        cached = bytecode_of(source).read_bytes()
+    except OSError:
         return None
     if not cached.startswith(importlib.util.MAGIC_NUMBER):
         return None
@@ -82,9 +82,15 @@ def describe_edit(source: Source) -> str | None:
 
 def renews_bytecode(source: Source) -> bool:
     """Whether importing the module has cached its bytecode. Otherwise the cache may be older than what is loaded."""
-    return not sys.dont_write_bytecode and os.access(
-        Path(vars(sys.modules[source.module])["__cached__"]).parent, os.W_OK
-    )
+    return not sys.dont_write_bytecode and os.access(bytecode_of(source).parent, os.W_OK)
+
+
+def bytecode_of(source: Source) -> Path:
+    """Raises FileNotFoundError if the module was not imported from a file."""
+    cached = getattr(getattr(sys.modules.get(source.module), "__spec__", None), "cached", None)
+    if cached is None:
+        raise FileNotFoundError(source.path)
+    return Path(cached)
 
 
 def nested(code: CodeType) -> Iterator[CodeType]:
@@ -100,7 +106,7 @@ def codes_in(source: str | bytes, flags: int) -> list[CodeType]:
     try:
         with warnings.catch_warnings(action="ignore"):
             return list(nested(compile(source, "", "exec", flags | ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, dont_inherit=True)))
-    except (SyntaxError, ValueError):
+    except SyntaxError, ValueError:
         return []
 
 
@@ -110,7 +116,7 @@ def fingerprint(code: CodeType) -> list[object]:
     offsets = [one.offset for one in kept]
 
     def argument(one: dis.Instruction) -> object:
-        if one.opcode in dis.hasjrel:
+        if one.opcode in dis.hasjump:
             return bisect.bisect_left(offsets, one.argval)
         if isinstance(one.argval, CodeType):
             return fingerprint(one.argval)
@@ -120,5 +126,5 @@ def fingerprint(code: CodeType) -> list[object]:
         code.co_varnames,
         code.co_argcount,
         code.co_flags & (inspect.CO_VARARGS | inspect.CO_VARKEYWORDS),
-        *[(one.opname.replace("METHOD", "ATTR"), argument(one)) for one in kept],
+        *[(one.opname, argument(one)) for one in kept],
     ]

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
 from decimal import Decimal
-from typing import Any, ParamSpec, TypeVar, Unpack
+from typing import Any, Unpack
 
 from .dispatcher import Dispatcher
 from .errors import Caller, ResultReplaced
@@ -19,9 +19,6 @@ from .job_name import name_of
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request
-
-P = ParamSpec("P")
-R = TypeVar("R")
 
 
 class Executor(concurrent.futures.Executor):
@@ -77,14 +74,14 @@ class Executor(concurrent.futures.Executor):
         """The correct value of each future whose result was found wrong after it was set."""
         return self._dispatcher.delivery.replaced
 
-    def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
+    def submit[**P, R](self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """The future can be cancelled until it has its result. A job is cancelled when no future waits for it."""
         check_function(fn, "executor.submit(function, argument)", self._is_native)
         call = self._dispatcher.call_of([self._dispatcher.capture((fn, args, kwargs))], name_of(fn))
         self._dispatcher.submit([call])
         return call.future
 
-    def map(
+    def map[R](
         self,
         fn: Callable[..., R],
         *iterables: Iterable[Any],
@@ -150,13 +147,13 @@ class Executor(concurrent.futures.Executor):
             self._close(wait=True, cancel_futures=True)
 
 
-def batched(values: Iterator[R], size: int) -> Iterator[list[R]]:
+def batched[R](values: Iterator[R], size: int) -> Iterator[list[R]]:
     return iter(lambda: list(itertools.islice(values, size)), [])
 
 
-def results_of(
+def results_of[R](
     queue: collections.deque[Future[list[R]]], refill: Callable[[], list[Future[list[R]]]], deadline: float | None
-) -> Generator[R, None, None]:
+) -> Generator[R]:
     """refill: submits the next task, if there is one. Those that are left when the loop ends are cancelled."""
     try:
         while queue:

@@ -42,7 +42,7 @@ def python_state(generator: random.Random) -> bytes:
     # No other thread runs within a chain of built-in iterators, so this cannot undo a draw that one has made meanwhile.
     is_unchanged = map(state.__eq__, map(_random.Random.getstate, [generator]))
     next_states = itertools.compress([(counted(state[0]), *state[1:])], is_unchanged)
-    next(map(_random.Random.setstate, [generator], next_states), None)
+    next(map(_random.Random.setstate, [generator], next_states, strict=False), None)
     return array.array("I", state).tobytes()
 
 

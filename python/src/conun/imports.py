@@ -49,6 +49,8 @@ def needs_in(node: ast.AST, package: tuple[str, ...], need: Need) -> Iterator[tu
     children = list(ast.iter_child_nodes(node))
     match node:
         case ast.Import() | ast.ImportFrom() | ast.Call():
+            if getattr(node, "is_lazy", False):
+                need = min(need, Need.POSSIBLE)
             yield from ((".".join(parts).removesuffix(".*"), need) for parts in imported_by(node, package))
             return
         case ast.If(test) if ast.unparse(test) in ("TYPE_CHECKING", "typing.TYPE_CHECKING", "__name__ == '__main__'"):

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
-from typing import Any, Literal, TypeVar, Unpack, overload
+from typing import Any, Literal, Unpack, overload
 
 from .budget import con_text
 from .command import ask
@@ -17,10 +17,6 @@ from .parcel import Parcel
 from .request import Request
 from .results import Results
 from .run import Choices, Posted, Run
-
-A = TypeVar("A")
-B = TypeVar("B")
-R = TypeVar("R")
 
 
 class Options(Request, total=False):
@@ -36,7 +32,7 @@ class Options(Request, total=False):
 
 
 @overload
-def map(
+def map[A, R](
     function: Callable[[A], R],
     first: Iterable[A],
     /,
@@ -45,7 +41,7 @@ def map(
     **options: Unpack[Options],
 ) -> Results[R]: ...
 @overload
-def map(
+def map[A, B, R](
     function: Callable[[A, B], R],
     first: Iterable[A],
     second: Iterable[B],
@@ -55,7 +51,7 @@ def map(
     **options: Unpack[Options],
 ) -> Results[R]: ...
 @overload
-def map(
+def map[R](
     function: Callable[..., R],
     first: Iterable[Any],
     second: Iterable[Any],
@@ -66,7 +62,7 @@ def map(
     **options: Unpack[Options],
 ) -> Results[R]: ...
 @overload
-def map(
+def map[R](
     function: Callable[..., R],
     first: Iterable[Any],
     /,

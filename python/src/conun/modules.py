@@ -95,7 +95,7 @@ def read_source(folder: Path, path: Path, allowed: list[Path]) -> Source:
 def parsed_source(path: Path, content: bytes) -> Source:
     try:
         tree = ast.parse(content)
-    except (SyntaxError, ValueError):  # the task reports it, if it imports the module
+    except SyntaxError, ValueError:  # the task reports it, if it imports the module
         tree = ast.parse("")
     return Source(path, content, tree)
 

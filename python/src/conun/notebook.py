@@ -23,7 +23,7 @@ def magic_sources() -> Iterator[str]:
 def magic_sources_in(cell: str) -> Iterator[str]:
     try:
         tree = ast.parse(cell if "_magic(" in cell else "")
-    except (SyntaxError, ValueError):
+    except SyntaxError, ValueError:
         return
     for node in ast.walk(tree):
         match node:

@@ -88,7 +88,7 @@ class JobOptions:
         trial: bool | float = True,
         allow_pickle: bool = False,
         **request: Unpack[Request],
-    ) -> "JobOptions":
+    ) -> JobOptions:
         if isinstance(options, str):
             raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
         flags = [str(one) for one in options]

@@ -29,7 +29,7 @@ def outline(value: Any, own: set[str]) -> Any:
     """Does not use the encoding of results, so that it also shows what gets lost in that."""
     try:
         return Outliner(own).visit(value, is_repeated=False)
-    except (OverflowError, RecursionError, MemoryError):
+    except OverflowError, RecursionError, MemoryError:
         return NOT_COMPARED
 
 
@@ -94,7 +94,7 @@ def outer_level(value: Any, own: set[str], each: Callable[[Any], list[Any]]) -> 
             return ["complex", *each([value.real, value.imag])]
         case set() | frozenset():
             return ["set", *sorted(each(value), key=json.dumps)]
-        case dict():
+        case dict() | frozendict():
             return ["dict", *sorted(each(value.items()), key=lambda pair: json.dumps(pair[1]))]
         case list() | tuple() | collections.deque():
             return ["sequence", *each(value)]

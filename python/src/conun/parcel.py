@@ -246,7 +246,7 @@ class Parcel:
         # numpy loads it on first use, which is too late for it to get the task's seed.
         top = [ast.unparse(node) for one in self._sources for node in one.tree.body if isinstance(node, ast.Import)]
         required = [*top, *[statement for statement, is_tried in statements if not is_tried]]
-        if "random" in self.names and any(one.startswith("import numpy") for one in required):
+        if "random" in self.names and any(one.removeprefix("lazy ").startswith("import numpy") for one in required):
             statements.add(("import numpy.random", False))
         return statements
 

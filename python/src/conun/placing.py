@@ -51,7 +51,7 @@ class Origin:
     may_change: bool = True
 
     @staticmethod
-    def now(may_change: bool = True) -> "Origin":
+    def now(may_change: bool = True) -> Origin:
         try:
             folder = Path.cwd()
         except FileNotFoundError:  # Only a task that writes files needs it.

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import threading
 import time
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from .launcher import find_command
 
@@ -16,7 +16,7 @@ IDLE_SECONDS = 60
 # A process that stays prints this line on both streams.
 IDLE_LINE = b'{"event":"idle"}'
 
-Process: TypeAlias = "subprocess.Popen[bytes]"
+type Process = subprocess.Popen[bytes]
 
 
 class Setting(NamedTuple):
@@ -27,7 +27,7 @@ class Setting(NamedTuple):
     folder: str | None
 
     @staticmethod
-    def current() -> "Setting":
+    def current() -> Setting:
         folder = None
         with contextlib.suppress(OSError):
             folder = os.getcwd()

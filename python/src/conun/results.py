@@ -5,7 +5,7 @@ import warnings
 import weakref
 from collections.abc import AsyncGenerator, Callable, Generator
 from decimal import Decimal
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from .budget import con_text, wei_of
 from .command import ask, lines_of
@@ -13,10 +13,8 @@ from .errors import ConunError
 from .generators import Seed
 from .run import Run
 
-Result = TypeVar("Result", covariant=True)
 
-
-class Results(Generic[Result]):
+class Results[Result]:
     """Results, for one `for` or `async for`. The job begins with the loop; leaving that early cancels it."""
 
     def __init__(self, run: Run, shape: Callable[[int, Any], Result], network: list[str], seed: Seed | None) -> None:
@@ -61,7 +59,7 @@ class Results(Generic[Result]):
         """By the input's index, the right results that a loop lacks after `ResultReplaced`."""
         return self._run.replaced
 
-    def indexed(self) -> "Results[tuple[int, Result]]":
+    def indexed(self) -> Results[tuple[int, Result]]:
         """The same results, each behind the index of its input."""
         return Results(self._run, lambda index, value: (index, self._shape(index, value)), self._network, self._seed)
 
@@ -100,7 +98,7 @@ class Results(Generic[Result]):
         """Adds CON to the job's budget. Long tasks that have used it up continue from their checkpoints."""
         ask("fund", self._posted(), con_text(wei_of(amount)), "--yes", *self._network)
 
-    def logs(self, index: int | None = None, *, follow: bool = False) -> Generator[dict[str, Any], None, None]:
+    def logs(self, index: int | None = None, *, follow: bool = False) -> Generator[dict[str, Any]]:
         """The standard error, time and peak memory of native tasks, as `conun job logs --output json` gives them.
 
         index: only the task of this input. follow: goes on until the job ends.
@@ -119,7 +117,7 @@ class Results(Generic[Result]):
     def __repr__(self) -> str:
         return f"<{len(self)} results of {f'job {self.job}' if self.job else 'a job that a loop or list() begins'}>"
 
-    def __iter__(self) -> Generator[Result, None, None]:
+    def __iter__(self) -> Generator[Result]:
         if command := self._run.start():
             try:
                 for result in self._run.results(command):
@@ -131,13 +129,13 @@ class Results(Generic[Result]):
                 for _ in self._run.ending(command, leaves_disputes=True):
                     command.wait()
 
-    def __aiter__(self) -> AsyncGenerator[Result, None]:
+    def __aiter__(self) -> AsyncGenerator[Result]:
         results = self._awaited()
         # After `break` it is closed by the event loop, which may have ended by then.
         weakref.finalize(results, self._run.stop)
         return results
 
-    async def _awaited(self) -> AsyncGenerator[Result, None]:
+    async def _awaited(self) -> AsyncGenerator[Result]:
         if command := self._run.start():
             try:
                 for result in self._run.results(command):

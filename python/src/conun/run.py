@@ -56,7 +56,7 @@ class Cost:
     most: int | None
 
     @staticmethod
-    def of(event: dict[str, Any]) -> "Cost":
+    def of(event: dict[str, Any]) -> Cost:
         return Cost(int(event["spent"]), int(event["most"]) if "most" in event else None)
 
 

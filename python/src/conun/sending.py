@@ -25,6 +25,7 @@ from .classes import annotations_of, portable, sent_name
 from .edits import SourceChanged, nested
 from .errors import NO_SHARED_MEMORY, CannotTravel
 from .functions import definition_of, imports_in, text_of
+from .lazy import FunctionPickler
 from .local_paths import local_paths_in
 from .remote import making, restoring
 from .remote.code import compiled
@@ -76,7 +77,7 @@ class Needs:
     loaded: list[str] | None = None
     is_native: bool = False
 
-    def include(self, other: "Needs") -> None:
+    def include(self, other: Needs) -> None:
         """Adds what the program and the decoder need for the other's pickles."""
         self.imports |= other.imports
         self.helpers |= other.helpers
@@ -109,7 +110,7 @@ class Reference:
     arguments: tuple[Any, ...]
 
 
-class Sender(cloudpickle.Pickler):  # type: ignore[misc]
+class Sender(FunctionPickler):
     def __init__(self, needs: Needs, output: Any = None) -> None:
         """output: takes the place of `file`."""
         self.needs, self.file = needs, io.BytesIO()
@@ -154,10 +155,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             advice = "define it in a file, or in a notebook's cell"
             raise CannotTravel(f"The source of {value.co_name} cannot be found: {advice}.")
         shared_memory.refuse_shared(value)
-        # Python 3.14 has dropped their pickles, of which only those without a state can still be read.
-        if type(value).__module__ == "itertools" and not self.needs.is_native and has_state(value):
+        if type(value).__module__ == "itertools":
             maker = type(value).__name__.replace("_grouper", "groupby").lstrip("_")
-            raise CannotTravel(f"An iterator of itertools.{maker} cannot be sent to the sandbox: pass a list of it.")
+            raise CannotTravel(f"An iterator of itertools.{maker} cannot be sent: pass a list of it.")
         if isinstance(value, types.ModuleType):
             self._need(value.__name__)
         elif shared_memory.is_shared_array(value):
@@ -176,6 +176,11 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
                 advice = "Convert it first, or give native=True."
                 self.needs.differences.add(f"Tasks get a column of type {value.dtype} as {parts[2].dtype}. {advice}")
             return making.library_value, parts
+        elif isinstance(value, sentinel):
+            owner = value.__module__
+            if owner == "__main__" or getattr(sys.modules.get(owner), value.__name__, None) is not value:
+                return functools.partial(sentinel, repr=repr(value)), (value.__name__,)
+            self._need(owner)
         elif isinstance(value, random.SystemRandom):
             return type(value), ()
         elif is_generator(value):
@@ -221,6 +226,8 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         reduced = super().reducer_override(value)
         if reduced is NotImplemented:
             return self._by_name(value)
+        if len(reduced) == 2:
+            return reduced
         if isinstance(value, types.FunctionType):
             _, (_, names, *_), (_, slots), *_ = reduced
             slots["__annotations__"] = self._hints(value)
@@ -230,7 +237,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             slots["__globals__"] = {key[1]: one for key, one in used.items() if key not in self.needs.omitted}
             if "__file__" in names:
                 names["__file__"] = os.path.basename(names["__file__"])
-        elif len(reduced) > 2:
+        else:
             self.needs.classes[value.__module__, sent_name(value)] = value
             return portable(value, reduced, self._hints(value))
         return reduced
@@ -289,9 +296,8 @@ class InputSender(Sender):
         if kind is types.FunctionType:
             has_identity = reduced is not NotImplemented
         else:
-            has_identity = (
-                inspect.getattr_static(kind, "__eq__") is vars(object)["__eq__"] or package_of(kind) in self.needs.own
-            )
+            compares_addresses = kind is sentinel or inspect.getattr_static(kind, "__eq__") is vars(object)["__eq__"]
+            has_identity = compares_addresses or package_of(kind) in self.needs.own
         if has_identity and not isinstance(value, (enum.Enum, Reference, types.CellType, types.ModuleType)):
             self.objects[id(value)] = value
         return reduced
@@ -311,13 +317,6 @@ def probed(value: Any, needs: Needs) -> bytes | None:
         return None
     needs.held.update(sender.memo.copy())
     return pickled
-
-
-def has_state(iterator: Any) -> bool:
-    try:
-        return type(iterator).__name__.startswith("_") or len(iterator.__reduce__()) > 2
-    except TypeError:
-        return True
 
 
 def large_array(value: Any) -> tuple[Any, ...] | None:

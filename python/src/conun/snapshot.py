@@ -12,6 +12,7 @@ from cloudpickle.cloudpickle import _extract_code_globals, _should_pickle_by_ref
 
 from .chunks import ChunkFile, ChunkStore
 from .classes import is_generated
+from .lazy import resolve_imports
 from .remote.objects import package_of
 from .remote.seeding import is_generator
 from .sending import plainly
@@ -35,7 +36,7 @@ class Snapshot(cloudpickle.Pickler):  # type: ignore[misc]
         except Exception:  # sending it reports the error
             self._is_complete = False
 
-    def matches(self, other: "Snapshot") -> bool:
+    def matches(self, other: Snapshot) -> bool:
         is_equal = self._identities == other._identities and self.file.parts == other.file.parts
         return is_equal and self._is_complete and other._is_complete
 
@@ -74,6 +75,7 @@ class Snapshot(cloudpickle.Pickler):  # type: ignore[misc]
     def _function_state(self, function: types.FunctionType) -> tuple[Any, ...]:
         code, scope = function.__code__, function.__globals__
         used = [name for name in _extract_code_globals(code) if name in scope]
+        resolve_imports(scope, used)
         variables = {name: id(scope[name]) if id(scope[name]) in self._ignored else scope[name] for name in used}
         return code, variables, function.__closure__, function.__defaults__, function.__kwdefaults__, vars(function)
 

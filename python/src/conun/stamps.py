@@ -11,7 +11,7 @@ Stamp = tuple[int, ...] | None
 def stamp_of(path: str | Path) -> Stamp:
     try:
         status = os.stat(path)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns
 

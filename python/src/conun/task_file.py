@@ -33,7 +33,7 @@ class SentFile(NamedTuple):
     version: tuple[int, int]
 
     @staticmethod
-    def of(path: str) -> "SentFile":
+    def of(path: str) -> SentFile:
         try:
             status = os.stat(path)
         except OSError as error:

@@ -41,7 +41,7 @@ class Trial:
             # A lock that another thread holds would block the child, which the time limit then ends.
             with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
                 self._child = os.fork()
-        except (AttributeError, OSError):
+        except AttributeError, OSError:
             self.obstacle, self.is_over = "this system cannot fork the process", True
             os.close(ended)
             os.close(running)

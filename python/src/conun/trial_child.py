@@ -22,6 +22,7 @@ from .outline import outline
 from .parcel import Call, Parcel
 from .remote import restoring
 from .remote.loading import HELPERS, forget_classes, load_arguments, load_common
+from .remote.script_names import prefer_fork
 from .remote.seeding import read_seeds, seed_generators
 
 SHOWN_CHARACTERS = 400
@@ -77,6 +78,8 @@ def run_child(
     try:
         isolate(seconds, {reports.fileno(), running})
         confine(scratch, give_up)
+        # The default way to start a pool runs another program, which would end the trial.
+        prefer_fork()
         observer, process = Observer(parcel.decoder.own), os.getpid()
         for index, (function, call) in enumerate(seeded_calls(parcel)):
             report = observer.report = Report(index)

@@ -32,7 +32,7 @@ def without_comments(code: str, language: str) -> str:
     if language == "python":
         try:
             return ast.unparse(WithoutDocstrings().visit(ast.parse(code)))
-        except (SyntaxError, ValueError):
+        except SyntaxError, ValueError:
             pass
     code = re.sub(r"(?s)#=.*?=#", "", code) if language == "julia" else code
     return re.sub(TOKENS[language], lambda found: found["kept"] or "", COMMENT_LINE.sub("", code), flags=re.M | re.S)

@@ -13,6 +13,7 @@ from typing import Any
 import cloudpickle
 from snakemake_interface_common.exceptions import WorkflowError
 
+from conun.lazy import FunctionPickler
 from conun.modules import is_library
 
 from .comments import without_comments
@@ -26,7 +27,7 @@ class SentConfig:
     words: set[str]
 
 
-class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+class Pickler(FunctionPickler):
     """Leaves `config` out of the Snakefile's functions, and notes what they read of it."""
 
     def __init__(self, file: io.BytesIO, variables: dict[str, Any]) -> None:
@@ -49,7 +50,8 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             if kind.__name__ in ("Workflow", "Rule", "Rules", "CheckpointsProxy"):
                 raise TypeError("`workflow`, `rules` and `checkpoints` exist only on this machine")
         reduction = super().reducer_override(value)
-        if isinstance(value, FunctionType) and value.__globals__ is self._variables and reduction is not NotImplemented:
+        has_state = reduction is not NotImplemented and len(reduction) > 2
+        if isinstance(value, FunctionType) and value.__globals__ is self._variables and has_state:
             self.functions.append(value.__code__)
             _, slots = reduction[2]
             slots["__globals__"].pop("config", None)

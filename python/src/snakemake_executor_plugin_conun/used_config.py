@@ -73,7 +73,7 @@ def keys_in_script(code: str, language: str, is_wrapper: bool) -> list[Keys]:
 
 
 def keys_in_function(code: CodeType) -> Iterator[Keys]:
-    steps = [one for one in dis.get_instructions(code) if one.opname not in ("EXTENDED_ARG", "PRECALL", "NOP")]
+    steps = [one for one in dis.get_instructions(code) if one.opname not in ("EXTENDED_ARG", "NOP")]
     for number, step in enumerate(steps):
         if step.opname in ("LOAD_GLOBAL", "LOAD_NAME") and step.argval == "config":
             yield keys_loaded_by(steps[number + 1 :])
@@ -86,11 +86,11 @@ def keys_in_function(code: CodeType) -> Iterator[Keys]:
 
 def keys_loaded_by(steps: list[dis.Instruction]) -> Keys:
     """steps: the instructions that follow the loading of `config`."""
-    names = ["[]" if one.opname == "BINARY_SUBSCR" or one.argrepr == "[]" else one.opname for one in steps[:4]]
+    names = ["[]" if one.argrepr == "[]" else one.opname for one in steps[:4]]
     match names:
         case ["LOAD_CONST", "[]", *_]:
             return steps[0].argval, *keys_loaded_by(steps[2:])
-        case ["LOAD_METHOD" | "LOAD_ATTR", "LOAD_CONST", *rest] if steps[0].argval == "get":
+        case ["LOAD_ATTR", "LOAD_CONST", *rest] if steps[0].argval == "get":
             has_plain_key = rest[:1] == ["CALL"] or rest in (["LOAD_CONST", "CALL"], ["LOAD_SMALL_INT", "CALL"])
             return (steps[1].argval,) if has_plain_key else ()
     return ()

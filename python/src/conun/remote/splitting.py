@@ -53,6 +53,8 @@ def standard_parts(value: Any) -> Parts | None:
     match public_name(value):
         case "builtins.complex":
             return "complex", value.real, value.imag
+        case "builtins.frozendict":
+            return "frozendict", *(one for pair in value.items() for one in pair)
         case "builtins.range":
             return "range", value.start, value.stop, value.step
         case "builtins.bytearray":
