@@ -4,6 +4,7 @@ import contextlib
 import dataclasses
 import io
 import json
+import multiprocessing
 import os
 import random
 import signal
@@ -22,7 +23,6 @@ from .outline import outline
 from .parcel import Call, Parcel
 from .remote import restoring
 from .remote.loading import HELPERS, forget_classes, load_arguments, load_common
-from .remote.script_names import prefer_fork
 from .remote.seeding import read_seeds, seed_generators
 
 SHOWN_CHARACTERS = 400
@@ -78,8 +78,8 @@ def run_child(
     try:
         isolate(seconds, {reports.fileno(), running})
         confine(scratch, give_up)
-        # The default way to start a pool runs another program, which would end the trial.
-        prefer_fork()
+        # Tasks fork their pools too. The other methods start a program, which would end the trial.
+        multiprocessing.set_start_method("fork", force=True)
         observer, process = Observer(parcel.decoder.own), os.getpid()
         for index, (function, call) in enumerate(seeded_calls(parcel)):
             report = observer.report = Report(index)
