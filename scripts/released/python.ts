@@ -17,11 +17,11 @@ interface PythonName {
 /** By qualified name, such as `conun.Results.cancel`. */
 export type PythonOffer = Readonly<Record<string, PythonName>>;
 
-/** The public API of a checkout's Python package. Needs Python 3.15 or later. */
-export function pythonOf(root: string): PythonOffer {
+/** The public API of a checkout's Python package. `python` must be 3.15 or later, and have its dependencies. */
+export function pythonOf(root: string, python = "python3"): PythonOffer {
   const env = { ...process.env, PYTHONPATH: join(root, "python", "src") };
   // -B writes no bytecode into the checkout; -P keeps this folder off the import path.
   return JSON.parse(
-    execFileSync("python3", ["-B", "-P", join(import.meta.dirname, "python_api.py")], { env, encoding: "utf8" }),
+    execFileSync(python, ["-B", "-P", join(import.meta.dirname, "python_api.py")], { env, encoding: "utf8" }),
   );
 }

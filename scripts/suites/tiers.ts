@@ -37,6 +37,7 @@ export const EXTERNAL_TOOLS: readonly string[] = [
   "sdk/test/script-behaviour.test.ts",
   "sdk/test/scripts.test.ts",
   "sdk/test/snapshots.test.ts",
+  "test/released/python.test.ts",
   "worker-node/test/idle/logind.test.ts",
   "worker-node/test/idle/sources.test.ts",
   "worker-node/test/web/serve-app.test.ts",

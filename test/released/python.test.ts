@@ -2,13 +2,15 @@ import { spawnSync } from "node:child_process";
 import { expect } from "chai";
 import { ROOT } from "../../scripts/lib/workspace.ts";
 import { type PythonOffer, type PythonParameter, pythonOf } from "../../scripts/released/python.ts";
+import { pythonWithRequirements } from "../lib/python-requirements.ts";
 import { changedPython } from "./lib/compare-python.ts";
 import { releasesWith } from "./lib/releases.ts";
 
 describe("the released Python API", () => {
-  it("is still offered", function () {
+  it("is still offered", async function () {
+    this.timeout(600_000);
     if (spawnSync("python3", ["-c", "import sys; sys.exit(sys.version_info < (3, 15))"]).status !== 0) this.skip();
-    const today = pythonOf(ROOT);
+    const today = pythonOf(ROOT, await pythonWithRequirements());
     for (const { name, offer } of releasesWith("python"))
       expect(changedPython(offer("python"), today), name).to.deep.equal([]);
   });
