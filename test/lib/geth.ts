@@ -46,10 +46,10 @@ function isProgram(path: string): boolean {
  *
  * @param code What addresses have from the first block on: nobody can put it there later.
  */
-export async function startGeth(program: string, code?: Readonly<Record<string, string>>): Promise<ChainNode> {
+export async function startGeth(program: string, code: Readonly<Record<string, string>> = {}): Promise<ChainNode> {
   const folder = mkdtempSync(join(tmpdir(), "conun-geth-"));
   leaveKey(folder);
-  if (code !== undefined) await leaveGenesis(program, folder, code);
+  await leaveGenesis(program, folder, code);
   const child = spawn(
     program,
     [
@@ -91,15 +91,16 @@ function leaveKey(folder: string): void {
   writeFileSync(join(keys, "first.json"), encryptKeystoreJsonSync(developmentSigner(0), "", { scrypt: { N: 2 } }));
 }
 
-/** The first block that geth would make itself, with this code in it. */
+/** The first block that geth would make itself, with this code in it, and with the rules of Ethereum and Base: `osaka`. */
 async function leaveGenesis(program: string, folder: string, code: Readonly<Record<string, string>>): Promise<void> {
   const geth = (...args: string[]) => promisify(execFile)(program, args);
-  const usual = JSON.parse((await geth("--dev", "dumpgenesis")).stdout) as { alloc: object };
+  const usual = JSON.parse((await geth("--dev", "dumpgenesis")).stdout) as { alloc: object; config: object };
+  const config = { ...usual.config, amsterdamTime: undefined, bogotaTime: undefined };
   const placed = Object.entries(code).map(([address, one]) => [address, { code: one, balance: "0x0" }]);
   const first = { [developmentAddress(0)]: { balance: toQuantity(2n ** 255n) } };
   const alloc = { ...usual.alloc, ...Object.fromEntries(placed), ...first };
   const file = join(folder, "genesis.json");
-  writeFileSync(file, JSON.stringify({ ...usual, gasLimit: toQuantity(GAS_LIMIT), alloc }));
+  writeFileSync(file, JSON.stringify({ ...usual, config, gasLimit: toQuantity(GAS_LIMIT), alloc }));
   await geth("--datadir", folder, "init", file);
 }
 
