@@ -371,7 +371,7 @@ describe("a PC's owner who has a public coordinator's command", function () {
     await market.give(market.account(1).address, con("10000"));
     await using requester = await Conun.connect({ ...networkOf(market), signer: market.account(1) });
     let isSeen = false;
-    // A job's tasks may begin and end between two of a tab's updates, so the wait covers several jobs.
+    // On a loaded machine, the first tasks arrive after more than the default wait.
     const seesWork = (tab: Page) => tab.getByText("working · 1/1 cores").first().waitFor({ timeout: 240_000 });
     const seen = Promise.all([page, second].map(seesWork)).finally(() => {
       isSeen = true;

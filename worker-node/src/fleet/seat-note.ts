@@ -11,13 +11,13 @@ export interface SeatState {
   readonly state: string;
   /** The same for translations: `computes`, `no-hub`, `wrong-code`, or the reason for which it stands still. */
   readonly code?: string | undefined;
-  /** Tasks that it runs now, and that it can run at a time. */
+  /** The most tasks that it ran at once in the last seconds, and how many it can run at a time. */
   readonly cores?: { readonly running: number; readonly limit: number } | undefined;
 }
 
 const FILE = "seat.json";
-/** Tasks can be too short for a write after each. */
-const SAVE_MS = 1_000;
+/** Tasks can be too short for a write after each. The worker's page reads the note more often than this, and so misses none. */
+const SAVE_MS = 2_500;
 
 /** Says in the state directory that this machine is a seat, for as long as the process lives. */
 export class SeatNote {
@@ -26,6 +26,7 @@ export class SeatNote {
   readonly #tally: TaskTally;
   #said: SeatState;
   #saving: NodeJS.Timeout | undefined;
+  #mostRunning = 0;
 
   constructor(stateDir: string, hub: string) {
     this.#stateDir = stateDir;
@@ -40,8 +41,9 @@ export class SeatNote {
     this.#save();
   }
 
-  uses(cores: SeatState["cores"]): void {
+  uses(cores: NonNullable<SeatState["cores"]>): void {
     this.#said = { ...this.#said, cores };
+    this.#mostRunning = Math.max(this.#mostRunning, cores.running);
     this.#saving ??= setTimeout(() => this.#save(), SAVE_MS).unref();
   }
 
@@ -53,12 +55,17 @@ export class SeatNote {
     clearTimeout(this.#saving);
     this.#saving = undefined;
     if (this.#lock === undefined) return;
-    attempt(() => replace(this.#stateDir, FILE, JSON.stringify(this.#said), 0o600));
+    const { cores } = this.#said;
+    const shown = cores && { ...cores, running: this.#mostRunning };
+    attempt(() => replace(this.#stateDir, FILE, JSON.stringify({ ...this.#said, cores: shown }), 0o600));
     attempt(() => this.#tally.save());
+    this.#mostRunning = cores?.running ?? 0;
+    if (cores !== undefined && shown?.running !== cores.running) this.uses(cores);
   }
 
   end(): void {
     this.#save();
+    clearTimeout(this.#saving);
     if (this.#lock === undefined) return;
     attempt(() => rmSync(join(this.#stateDir, FILE), { force: true }));
     this.#lock.release();

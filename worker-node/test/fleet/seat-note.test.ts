@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { readSeatNote, SeatNote } from "../../src/fleet/seat-note.ts";
 import { readTaskCounts } from "../../src/services/status/task-tally.ts";
 
@@ -22,6 +23,22 @@ describe("what a seat leaves for other commands", () => {
     note.end();
     expect(readSeatNote(folder)).to.equal(undefined);
     expect(existsSync(join(folder, "seat.json"))).to.equal(false);
+  });
+
+  describe("over time", () => {
+    const clock = useFakeClock();
+
+    it("shows a task that began and ended between two writes, and then that none runs", async () => {
+      const note = new SeatNote(folder, "hub.local");
+      for (const running of [1, 2, 0]) note.uses({ running, limit: 4 });
+      const shown = [];
+      for (const _ of [1, 2]) {
+        await clock.advance(2_600);
+        shown.push(readSeatNote(folder).cores.running);
+      }
+      note.end();
+      expect(shown).to.deep.equal([2, 0]);
+    });
   });
 
   it("counts finished tasks across runs, and begins each day at none", () => {
