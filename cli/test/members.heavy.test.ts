@@ -212,6 +212,7 @@ describeWithEngines("members that decide who is a member", function () {
     expect(await by(e, "leave", "--yes")).to.contain("Passed");
     await eventually("it has left", async () => (await seats()).length === 1);
     expect(await refused(d, "leave", "--yes")).to.contain("The last validator cannot leave");
-    expect(newcomers.map(({ chain }) => chain.crashes)).to.deep.equal([0, 0]);
+    const crashes = newcomers.map(({ chain }) => chain.crashes);
+    expect(crashes, network.log.join("\n")).to.deep.equal([0, 0]);
   });
 });

@@ -81,7 +81,13 @@ export class ChainApplication implements Application {
     if (!hasLogs(payload)) return [];
     // By events, not by a call: after a crash geth knows blocks whose state it has lost.
     const filter = { blockHash: payload.blockHash, address: this.#options.members, topics: [SEAT_CHANGED] };
-    return seatChanges(await execution.rpc.ask<SeatLog[]>("eth_getLogs", filter));
+    const readLogs = (): Promise<SeatLog[]> => execution.rpc.ask("eth_getLogs", filter);
+    const logs = await readLogs().catch(async () => {
+      // geth accepts a block before it has written it. It answers a repeated payload only after that write.
+      await execution.execute(proposal);
+      return readLogs();
+    });
+    return seatChanges(logs);
   }
 
   async commit(): Promise<void> {
