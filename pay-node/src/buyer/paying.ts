@@ -13,6 +13,7 @@ import {
 import { FileClientChannelStorage } from "@x402/evm/batch-settlement/client/file-storage";
 import { ExactEvmScheme } from "@x402/evm/exact/client";
 import { payNodeError } from "../errors.ts";
+import { MAX_ESCROW_DAYS } from "../escrow-days.ts";
 import { networkOf, x402Signer } from "../signer.ts";
 import { narrowed, offersOf, quoted } from "./offers.ts";
 import { type PayerOptions, type Quote, SCHEMES } from "./options.ts";
@@ -40,7 +41,9 @@ export class Paying {
     this.#signer = x402Signer(options.client);
     this.#storage = new FileClientChannelStorage({ directory });
     this.#channels = new BatchSettlementEvmScheme(this.#signer, { storage: this.#storage });
-    const all = [this.#channels, new ExactEvmScheme(this.#signer), new AuthCaptureEvmScheme(this.#signer)];
+    // The further day allows for a seller's clock that is ahead.
+    const escrows = new AuthCaptureEvmScheme(this.#signer, { maxCaptureWindowSeconds: (MAX_ESCROW_DAYS + 1) * 86_400 });
+    const all = [this.#channels, new ExactEvmScheme(this.#signer), escrows];
     const allowedAssets = [{ network: this.#network, asset: token.address, maxAmountPerPayment: String(options.max) }];
     const schemes = all.map((client) => ({ network: this.#network, client }));
     this.#x402 = new x402HTTPClient(x402Client.fromConfig({ schemes, spendControls: { allowedAssets } }));

@@ -3,6 +3,7 @@ import { type Address, ConunError } from "@conun/sdk";
 import { type PayToken, parseAmount, TICKET_NAME } from "@conun/sdk/pay";
 import { z } from "zod";
 import { payNodeError } from "../errors.ts";
+import { MAX_ESCROW_DAYS, USUAL_ESCROW_DAYS } from "../escrow-days.ts";
 import { findFile } from "./files.ts";
 
 /** Text without what terminals obey, or what turns text around. */
@@ -33,7 +34,13 @@ const SCHEMA = z.strictObject({
     .array(z.strictObject({ ...sold, seats: count, doors: z.array(name).min(1).default(["main"]) }))
     .default([]),
   goods: z
-    .array(z.strictObject({ ...sold, stock: count.optional(), days: z.int().min(1).max(90).default(14) }))
+    .array(
+      z.strictObject({
+        ...sold,
+        stock: count.optional(),
+        days: z.int().min(1).max(MAX_ESCROW_DAYS).default(USUAL_ESCROW_DAYS),
+      }),
+    )
     .default([]),
 });
 

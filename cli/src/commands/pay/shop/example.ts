@@ -30,7 +30,7 @@ id = "mug"
 title = "A mug with an owl"
 price = "5"
 stock = 20
-days = 14
+days = 6
 `;
 
 /** Writes a shop's file that works as it is. It replaces nothing. */
