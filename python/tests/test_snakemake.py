@@ -22,7 +22,7 @@ from snakemake_executor_plugin_conun.paths import sent_inputs
 from snakemake_executor_plugin_conun.resources import model_flags, resource_flags
 from snakemake_executor_plugin_conun.results import Declared, named, take_logs, take_outputs
 from snakemake_executor_plugin_conun.session import Request, Session, SessionEnded
-from snakemake_executor_plugin_conun.software import extended
+from snakemake_executor_plugin_conun.software import PYTHON, extended
 
 
 class Job:
@@ -167,6 +167,10 @@ class Plugin(unittest.TestCase):
         self.assertEqual(found["channels"], ["envs/own", "conda-forge"])
         pip = {"pip": ["-r envs/more.txt", "-r /all.txt", "envs/./a.whl", "six"]}
         self.assertEqual(found["dependencies"], ["python=3.9", pip, "psutil"])
+
+    def test_psutil_comes_from_pypi_for_the_requesters_python(self):
+        found = extended({"dependencies": [{"pip": ["six"]}]}, "", [PYTHON, "python", "psutil"])
+        self.assertEqual(found["dependencies"], [{"pip": ["six", "psutil"]}, PYTHON])
 
     def test_a_result_writes_only_what_is_declared(self):
         for name in ["outputs/0-a", "outputs/1-Snakefile", "Snakefile", "logs/0-log/file"]:

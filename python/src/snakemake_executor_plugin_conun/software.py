@@ -99,11 +99,21 @@ def extended(environment: dict[str, Any], folder: str, packages: list[str]) -> d
 
     listed = environment.get("dependencies") or []
     names = names_in(listed) | ({"python"} if PYTHON in packages else set())
+    missing = set(packages) - names
+    # psutil's wheel fits every Python, whereas conda-forge builds it for a new one only months later.
+    if "psutil" in missing and PYTHON in [*listed, *packages]:
+        missing.remove("psutil")
+        listed = with_wheel(listed, "psutil")
     return {
         **environment,
         "channels": list(map(channel, environment.get("channels", []))),
-        "dependencies": [*map(absolute, listed), *sorted(set(packages) - names)],
+        "dependencies": [*map(absolute, listed), *sorted(missing)],
     }
+
+
+def with_wheel(dependencies: list[Any], name: str) -> list[Any]:
+    pip = [line for one in dependencies if isinstance(one, dict) for line in one.get("pip", [])]
+    return [*(one for one in dependencies if not isinstance(one, dict)), {"pip": [*pip, name]}]
 
 
 def default_environment(needs: Needs) -> dict[str, Any]:
