@@ -91,10 +91,10 @@ export class Channels {
   async #verify(payment: Paying): Promise<void> {
     const { server } = this.#desk;
     const { isValid, invalidReason, extra } = await server.verifyPayment(payment, payment.accepted);
-    if (!isValid) throw new Refusal(invalidReason);
+    if (!isValid) throw invalidReason === WITHDRAWAL_PENDING ? beingEmptied() : new Refusal(invalidReason);
     if (Number(extra?.withdrawRequestedAt) === 0 || payment.payload.type === "refund") return;
     await server.createPaymentCancellationDispatcher(payment, payment.accepted).cancel({ reason: "handler_failed" });
-    throw new Refusal("channel_withdrawal_pending", "This channel is being emptied: open one with another salt.");
+    throw beingEmptied();
   }
 
   async #settle(payment: Paying, amount: bigint): Promise<SettleResponse> {
@@ -104,3 +104,9 @@ export class Channels {
     return settled;
   }
 }
+
+/** x402 does not export this reason. */
+const WITHDRAWAL_PENDING = "invalid_batch_settlement_evm_withdrawal_pending";
+
+const beingEmptied = (): Refusal =>
+  new Refusal("channel_withdrawal_pending", "This channel is being emptied: open one with another salt.");
