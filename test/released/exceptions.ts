@@ -84,4 +84,8 @@ export const EXCEPTIONS: readonly Exception[] = [
     what: /^@conun\/vm: PinnedProgram \(handed over\): .*Property 'withCode' is missing/s,
     reason: "Only `pin` makes a shared program, and the published types leave this member out.",
   },
+  {
+    what: /^@conun\/network-node: ENGINES \(value\): .*The types of 'geth\.version' are incompatible/s,
+    reason: "Its type spells out the version of geth that a release ships. The least accepted version is unchanged.",
+  },
 ];
