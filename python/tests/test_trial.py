@@ -10,6 +10,7 @@ import multiprocessing
 import os
 import random
 import shutil
+import signal
 import socket
 import sqlite3
 import subprocess
@@ -114,6 +115,18 @@ class Trials(Project):
 
         trial = tried(Parcel(total, [(4,)]))
         self.assertEqual([one.shown for one in trial.reports.values()], ["6"], trial.obstacle)
+
+    def test_a_function_can_end_its_processes_although_the_requester_handles_sigterm(self):
+        def ended(_):
+            process = multiprocessing.Process(target=time.sleep, args=[600])
+            process.start()
+            process.terminate()
+            process.join()
+            return process.exitcode
+
+        self.addCleanup(signal.signal, signal.SIGTERM, signal.signal(signal.SIGTERM, signal.SIG_IGN))
+        trial = tried(Parcel(ended, [(0,)]), seconds=20)
+        self.assertEqual([one.shown for one in trial.reports.values()], ["-15"], trial.obstacle)
 
     def test_both_values_and_the_cause_are_shown(self):
         path = str(self.folder / "rate.txt")

@@ -141,6 +141,8 @@ def isolate(seconds: float, descriptors: set[int]) -> None:
     os.setsid()
     signal.set_wakeup_fd(-1)
     signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    # A pool ends its processes with this signal, which the requester may handle or ignore.
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.setitimer(signal.ITIMER_REAL, seconds)
     release_descriptors(descriptors)
     # A notebook's streams do not use those descriptors.
