@@ -35,7 +35,14 @@ function extendTimeout(runnable: Mocha.Runnable): void {
   extended.add(runnable);
 }
 
+/** The SDK keeps invitations by address for the whole process, and a later file's server may get an earlier one's port. */
+function forgetInvitations(): void {
+  const registry: Record<string, Map<string, unknown>> = Reflect.get(globalThis, Symbol.for("conun.credentials")) ?? {};
+  for (const map of Object.values(registry)) map.clear();
+}
+
 async function runFiles({ files, grep, bail }: TestRequest): Promise<Outcome> {
+  forgetInvitations();
   for (const setup of settings.require) await import(pathToFileURL(at(setup)).href);
   const { timeout, slow, "forbid-only": forbidOnly } = settings;
   const mocha = new Mocha({ timeout, slow, forbidOnly, bail, grep });
