@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,6 +22,12 @@ import type { ProcessOptions } from "./worker-process.ts";
 const SCRIPT = scriptOf("worker-node/test/lib/worker-process.ts");
 const [OWNER, OPERATOR, BATCHES] = [1, 2, 4];
 const log = createLog("silent");
+
+/** A standby listens only when it takes over, so its port lies below those that the system gives to other processes. */
+async function portForStandby(): Promise<number> {
+  const [port] = await freePorts(randomInt(31_000, 32_000)).catch(() => []);
+  return port ?? portForStandby();
+}
 
 /** A hub and where seats reach it. */
 export interface Standby {
@@ -120,7 +127,7 @@ export class Hubs {
     const dataDir = this.#stage.folder();
     const file = join(dataDir, "fleet.toml");
     writeFileSync(file, '[groups.default]\nmode = "always"\ncores = 1\n');
-    const [port = 0] = await freePorts(0);
+    const port = await portForStandby();
     const fleet = { enabled: true, port, file };
     const store = { postgres, takeover_seconds: TAKEOVER_SECONDS };
     const config = { store, fleet, run: { mode: "never" }, work: { cores: 1 }, pay: { direct: true } } as const;
