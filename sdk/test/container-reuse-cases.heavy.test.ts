@@ -1,16 +1,13 @@
 import { rejects } from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
-import { writeLayout } from "../src/node/containers/layout.ts";
 import { withLayers } from "../src/node/images/compose.ts";
-import { blobPath } from "../src/node/images/image.ts";
-import { buildContainerProgram } from "../src/node/images/program.ts";
+import { publishImage } from "../src/node/images/publish.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { buildRImage } from "../src/node/images/r.ts";
 import { configOf } from "../src/node/images/read.ts";
@@ -110,14 +107,9 @@ print(signal.getsignal(signal.SIGTERM) is stop); os.system(f"kill {os.getpid()}"
         },
       );
       const Env = (await configOf(built.config)).config.Env.filter((entry) => entry !== HAS_SENT_FILES);
-      const { config, layers } = await withLayers(built, [], { Env });
-      const image = folderOf({});
-      await writeLayout(image, "older", config, layers);
-      for (const layer of layers) await writeFile(join(image, blobPath(layer.digest)), layer.open());
-      const program = await buildContainerProgram(undefined, { image });
-      await program.publish(containers().storage);
-      const environment = { CONUN_FILES: "links" };
-      const run = await load(encodeContainerProgram({ ...decodeContainerProgram(program.bytes), environment }));
+      const image = await publishImage(await withLayers(built, [], { Env }), containers().storage);
+      const program = await containers().program({ command: [], environment: { CONUN_FILES: "links" } });
+      const run = await load(encodeContainerProgram({ ...program, ...image }));
       const [first, second] = [await run(), await run()];
       for (const result of [first, second]) {
         expect(result, result.log).to.deep.include({ ending: 0, stdout: "sent sent\n", files: { new: "n" } });

@@ -193,17 +193,18 @@ describe("an image in a registry", function () {
     const notices = [];
     const options = { command: ["ls"], target: { platform: "linux/arm64" }, onNotice: (text) => notices.push(text) };
     const build = (image) => buildForTarget(undefined, { ...options, image });
+    const pulled = async (image) => digestsOf(await build(image)).slice(0, -1);
     const pinned = await push("old");
 
     process.env.DOCKER_CONFIG = bench.folder();
     expect(await refusal(build(tag))).to.match(/^IMAGE_INVALID.*UNAUTHORIZED/s);
     process.env.DOCKER_CONFIG = login;
     expect(await refusal(build(`${tag}0`))).to.match(/^IMAGE_INVALID.*MANIFEST_UNKNOWN/s);
-    expect(digestsOf(await build(tag))).to.eql([sha256(layerOf("old", "arm64"))]);
+    expect(await pulled(tag)).to.eql([sha256(layerOf("old", "arm64"))]);
     expect(notices).to.include(`${tag} is pinned to ${pinned}`);
     await push("new");
-    expect(digestsOf(await build(tag))).to.eql([sha256(layerOf("new", "arm64"))]);
+    expect(await pulled(tag)).to.eql([sha256(layerOf("new", "arm64"))]);
     await registry.stop();
-    expect(digestsOf(await build(pinned))).to.eql([sha256(layerOf("old", "arm64"))]);
+    expect(await pulled(pinned)).to.eql([sha256(layerOf("old", "arm64"))]);
   });
 });

@@ -6,6 +6,7 @@ describe("the default name of a job", () => {
   const commands = [
     [["/opt/bin/samtools", "flagstat", "{}"], "samtools"],
     [["/usr/bin/activated", "minimap2", "-a"], "minimap2"],
+    [["/.conun-init", "ffmpeg", "-i"], "ffmpeg"],
     [["python3", "-u", "/data/train.py", "other.py"], "train.py"],
     [["python", "-m", "pytest", "a.py"], "pytest"],
     [["python", "-c", "print(1)"], "python"],

@@ -278,7 +278,7 @@ describe("Python images: on a base image", () => {
   it("runs a saved image with a command, files and resources", async () => {
     const options = { image: true, command: ["cat"], files: folderOf({ a: "a" }), threads: 4, gpuMemory: 2 ** 30 };
     const program = decodeContainerProgram((await buildContainerProgram(await python311(), options)).bytes);
-    expect(program).to.deep.include({ command: ["cat"], threads: 4, gpus: 1, gpuMemoryBytes: 2 ** 30 });
-    expect(program.layers).to.have.length(2);
+    expect(program).to.deep.include({ command: ["/.conun-init", "cat"], threads: 4, gpus: 1, gpuMemoryBytes: 2 ** 30 });
+    expect(program.layers).to.have.length(3);
   });
 });

@@ -14,6 +14,7 @@ import { refuseWindowsLineEnds } from "./expectations/line-ends.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
 import { gpuVariablesOf } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
+import { INIT, withInit } from "./init.ts";
 import { modelLayers } from "./models/layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
@@ -48,7 +49,7 @@ export async function buildForTarget(
   place: string | undefined,
   options: TargetedOptions,
 ): Promise<Required<NamedProgram>> {
-  const { blobKey, command = [], env, onProgress, signal } = options;
+  const { blobKey, command = [], onProgress, signal } = options;
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
   refuseWindowsLineEnds(scriptsOf(options), command);
@@ -60,13 +61,12 @@ export async function buildForTarget(
   };
   const image = await imageOf(path, { ...options, gpus: resources.gpus, onModules });
   for (const text of unmetExpectations(path, options, modules)) warn(options, text);
-  const activation = env && command.length > 0 ? [ACTIVATED] : [];
   const stored = await describeImage(image, { blobKey, onProgress, signal });
   const environment = await repeatedVariablesOf(image, options);
   const program = { kind: "conun/container", version: 1, ...stored, environment } as const;
   return {
     name: basename(resolve(path)),
-    bytes: encodeContainerProgram({ ...program, command: [...activation, ...command], ...resources }),
+    bytes: encodeContainerProgram({ ...program, command: commandOf(options), ...resources }),
     async publish(storage, job = {}) {
       const { signal } = job;
       if (checkPrivateOption(job) && blobKey === undefined) {
@@ -78,6 +78,11 @@ export async function buildForTarget(
       throw failure("IMAGE_INVALID", "The storage gave the image other CIDs than expected.", { hint: "Try again." });
     },
   };
+}
+
+/** A command replaces the image's entry point, so it must begin with the image's process 1. */
+function commandOf({ command = [], image }: TargetedOptions): string[] {
+  return command.length === 0 ? [] : [image ? INIT : ACTIVATED, ...command];
 }
 
 /** Plans, workers and retries read these variables from the program, because they do not have the image. */
@@ -145,7 +150,6 @@ async function savedImage(path: string, options: TargetedOptions): Promise<Local
     throw invalid(`The image ${path} has no command.`, "Give one: after -- on the command line, or as `command`.");
   }
   const { layers, variables } = await modelLayers(options);
-  if (layers.length + data.length === 0) return image;
   const settings = variables.length === 0 ? {} : { Env: [...(config?.Env ?? []), ...variables] };
-  return withLayers(image, [...layers, ...data], settings);
+  return withLayers(await withInit(image), [...layers, ...data], settings);
 }

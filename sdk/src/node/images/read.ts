@@ -43,9 +43,10 @@ const descriptor = z.object({
 const indexSchema = z.object({ manifests: z.array(descriptor) });
 const manifestSchema = z.object({ config: descriptor, layers: z.array(descriptor) });
 const dockerSchema = z.array(z.object({ Config: z.string(), Layers: z.array(z.string()) }));
+const words = z.nullish(z.array(z.string()));
 const configSchema = z.looseObject({
   ...platform,
-  config: z.nullish(z.looseObject({ Env: z.nullish(z.array(z.string())) })),
+  config: z.nullish(z.looseObject({ Env: words, Entrypoint: words })),
   rootfs: z.object({ type: z.string(), diff_ids: z.array(digest) }),
 });
 

@@ -8,8 +8,8 @@ const SHELL = /^(ba|da|k|z)?sh$/;
 const INLINE = /^-[a-z]*c$/;
 const INTERPRETER = /^(python[\d.]*|Rscript|node|perl|ruby|julia|java)$/;
 const SCRIPT = /^[^-]\S*\.(py|r|[cm]?[jt]s|pl|rb|jl|jar|sh|bash)$/i;
-/** Words that come before a program. `activated` starts the commands of a conda environment. */
-const PREFIX = /^(-.*|\d+|\w+=.*|(\S*\/)?(activated|env|exec|nice|time)|do|then|else|[!{])$/s;
+/** Words that come before a program. `activated` starts the commands of a conda environment, and `.conun-init` those of an image. */
+const PREFIX = /^(-.*|\d+|\w+=.*|(\S*\/)?(activated|\.conun-init|env|exec|nice|time)|do|then|else|[!{])$/s;
 /** Commands of a shell script that prepare its work. */
 const PREPARATION = /^(set|cd|export|source|\.|mkdir|echo|printf|exit|trap|ulimit|for|while|if|\[\[?|done|fi|\}|:)$/;
 const PROGRAM = /^[\p{L}\p{N}_][\p{L}\p{N}_.+ -]*$/u;
