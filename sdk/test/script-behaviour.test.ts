@@ -291,6 +291,13 @@ print(fromstring("<a b='&#233;'/>").get("b"), unicodedata.name("한"), "한".enc
       expect(stdout, stderr).to.equal("(3, 12) gif\n");
     });
 
+    it("has Linux's error numbers", async () => {
+      const { stdout, stderr } = await run(
+        "import errno\ntry: open('absent')\nexcept FileNotFoundError as error: print(errno.ENOENT, error)",
+      );
+      expect(stdout, stderr).to.equal("2 [Errno 2] No such file or directory: 'absent'\n");
+    });
+
     it("fails for today's date and for a time limit", async () => {
       await expectFailures(run, "date", [`${DATES}datetime.now().year`]);
       await expectFailures(run, "timeLimit", [`${DATES}end = time.time() + 1\nwhile time.time() < end: pass`]);

@@ -57,27 +57,30 @@ export function decode(bytes: Uint8Array): string {
   return system(4, addressOf(bytes.buffer as ArrayBuffer) + bytes.byteOffset, bytes.length) as string;
 }
 
-/** Errors by their number, as Node names them. */
-const ERRORS: Readonly<Record<number, readonly [code: string, text: string]>> = {
-  8: ["EBADF", "bad file descriptor"],
-  20: ["EEXIST", "file already exists"],
-  22: ["EFBIG", "file too large"],
-  28: ["EINVAL", "invalid argument"],
-  31: ["EISDIR", "illegal operation on a directory"],
-  33: ["EMFILE", "too many open files"],
-  37: ["ENAMETOOLONG", "name too long"],
-  44: ["ENOENT", "no such file or directory"],
-  51: ["ENOSPC", "no space left on device"],
-  54: ["ENOTDIR", "not a directory"],
-  55: ["ENOTEMPTY", "directory not empty"],
-  69: ["EROFS", "read-only file system (write to /out or /tmp)"],
+/** Errors by WASI's number, as Node on Linux names and numbers them. */
+const ERRORS: Readonly<Record<number, readonly [code: string, errno: number, text: string]>> = {
+  8: ["EBADF", -9, "bad file descriptor"],
+  20: ["EEXIST", -17, "file already exists"],
+  22: ["EFBIG", -27, "file too large"],
+  28: ["EINVAL", -22, "invalid argument"],
+  31: ["EISDIR", -21, "illegal operation on a directory"],
+  33: ["EMFILE", -24, "too many open files"],
+  37: ["ENAMETOOLONG", -36, "name too long"],
+  44: ["ENOENT", -2, "no such file or directory"],
+  51: ["ENOSPC", -28, "no space left on device"],
+  54: ["ENOTDIR", -20, "not a directory"],
+  55: ["ENOTEMPTY", -39, "directory not empty"],
+  58: ["ENOTSUP", -95, "operation not supported on socket"],
+  69: ["EROFS", -30, "read-only file system (write to /out or /tmp)"],
+  70: ["ESPIPE", -29, "invalid seek"],
+  75: ["EXDEV", -18, "cross-device link not permitted"],
 };
 
 function check(error: unknown, action: string, path?: string): void {
   if (error === 0) return;
-  const [code, text] = ERRORS[error as number] ?? ["EIO", `error ${error}`];
+  const [code, errno, text] = ERRORS[error as number] ?? ["EIO", -5, `error ${error}`];
   const of = path === undefined ? "" : ` '${path}'`;
-  throw Object.assign(new Error(`${code}: ${text}, ${action}${of}`), { code, errno: error, syscall: action, path });
+  throw Object.assign(new Error(`${code}: ${text}, ${action}${of}`), { code, errno, syscall: action, path });
 }
 
 /** Describes one piece of memory for `fd_read` and `fd_write`. */

@@ -69,7 +69,7 @@ def original_of(raised: Any, decoder: Decoder) -> Exception | None:
 
 
 def with_local_errno(words: str, original: Exception | None) -> str:
-    """The sandbox numbers the errors of its system in another way, and `original` has this machine's number."""
+    """The task's system may number its errors in another way, and `original` has this machine's number."""
     number = vars(OSError)["errno"].__get__(original) if isinstance(original, OSError) else None
     if type(number) is not int:
         return words

@@ -1,6 +1,7 @@
 import { AFTER_IMPORT } from "./python/after-import.ts";
 import { ARRAY_FILES } from "./python/array-files.ts";
 import { CLOCK } from "./python/clock.ts";
+import { ERRNO } from "./python/errno.ts";
 import { FAIL } from "./python/fail.ts";
 import { FINALIZE } from "./python/finalize.ts";
 import { FLOAT_SEED } from "./python/float-seed.ts";
@@ -25,7 +26,7 @@ import { PANDAS_TODAY, TODAY } from "./python/today.ts";
  * @param parts What makes scripts behave as at home. They share its names.
  */
 const definitions = (setArguments: string, parts: readonly string[]): string => `
-import atexit, builtins, gc, os, posix, sys, _frozen_importlib_external as loaders
+import atexit, builtins, errno, gc, os, posix, sys, _frozen_importlib_external as loaders
 Module = type(sys)
 always = frozenset(sys.modules)
 ${parts.join("")}
@@ -129,7 +130,7 @@ os._exit(id(task))
 `;
 
 const CLOCKS = [CLOCK, TIME_LIMITS, LOG_LINES, TIMESTAMPS, TODAY, SQLITE_TODAY];
-const COMMON = [FINALIZE, INSTEAD, FAIL, MAXSIZE, ...CLOCKS, FLOAT_SEED, PROCESS_ID];
+const COMMON = [FINALIZE, INSTEAD, ERRNO, FAIL, MAXSIZE, ...CLOCKS, FLOAT_SEED, PROCESS_ID];
 export const PYTHON_STARTER = starter(...COMMON);
 export const SCIENCE_STARTER = starter(
   ...COMMON,

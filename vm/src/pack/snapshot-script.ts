@@ -58,7 +58,7 @@ interface Kind {
 }
 
 /** Raised when engines are patched or joined, or their state is written in another way, which the texts below do not show. */
-const FORM = 6;
+const FORM = 7;
 const SCRIPTS = { deepStack: true, asAtHome: true } as const;
 /** Offsets in CPython's objects: an object's type, and a type's `tp_repr`. */
 const [OB_TYPE, TP_REPR] = [4, 44];

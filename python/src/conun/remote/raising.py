@@ -86,7 +86,7 @@ def text_of(value: object) -> str:
 def error_name(error: OSError) -> tuple[str, bool] | None:
     """The name of its number, if that is one of this system's, and whether its message is the system's too.
 
-    The sandbox has other numbers than the requester's machine. A number that the code spells out stays as it is.
+    The requester's machine may have other numbers. A number that the code spells out stays as it is.
     """
     number = error.errno
     if type(number) is not int or not (name := errno.errorcode.get(number)):

@@ -1,6 +1,7 @@
 import { Op } from "../../wasm/opcodes.ts";
 import { I32, VOID } from "../../wasm/types.ts";
 import type { Patch } from "../patch.ts";
+import { errnoPatches } from "./errno-patches.ts";
 
 /**
  * In place of Python 3.12's `C_RECURSION_LIMIT` of 500. Entering the interpreter from C counts 2 or 3, and takes 8 KiB of stack
@@ -36,6 +37,23 @@ const [NEW_THREADSTATE, PYLONG_AS_SSIZE_T] = [4011, 1506];
 export const PYTHON_312_PATCHES: readonly Patch[] = [
   { func: NEW_THREADSTATE, replace: [{ find: [[Op.i32Const, 500]], write: (out) => out.i32(C_RECURSION_LIMIT) }] },
   { func: PYLONG_AS_SSIZE_T, prologue: acceptsMaxsize },
+  ...errnoPatches({
+    errno: 4_744_332,
+    strerror: 11_376,
+    setFromErrno: 3533,
+    initState: 3982,
+    afterNumber: [
+      [Op.call, 1496],
+      [Op.i32Store],
+      [Op.block],
+      [Op.localGet],
+      [Op.i32Load],
+      [Op.if],
+      [Op.localGet],
+      [Op.i32Load, 80],
+    ],
+    trapEintr: 7663,
+  }),
 ];
 
 /**
@@ -63,8 +81,29 @@ export const sharedPatches = (usableStackBytes: number): Patch[] => [
   },
 ];
 
+/** Both engines with Python 3.15 have the same data. */
+const ERRNO_ADDRESS = 28_058_676;
+
+/** What the small engine's file lacks. Its functions have no names, and `build:python` can change their indices. */
+export const SMALL_PYTHON_PATCHES: readonly Patch[] = errnoPatches({
+  errno: ERRNO_ADDRESS,
+  strerror: 9187,
+  setFromErrno: 3412,
+  initState: 981,
+  afterNumber: [[Op.call, 1412]],
+  trapEintr: 6226,
+});
+
 export const PYTHON_315_PATCHES: readonly Patch[] = [
   ...sharedPatches(USABLE_STACK_BYTES),
+  ...errnoPatches({
+    errno: ERRNO_ADDRESS,
+    strerror: 88605,
+    setFromErrno: 4102,
+    initState: 1161,
+    afterNumber: [[Op.call, 1669]],
+    trapEintr: 7733,
+  }),
   {
     func: "_Py_Dealloc",
     locals: [{ count: 1, type: I32 }],

@@ -3,7 +3,7 @@
  * open files, whatever holds them. Unloading the modules instead would cost more steps than most scripts take.
  */
 export const FINALIZE = `
-import errno, itertools
+import itertools
 from _io import _IOBase as File
 streams = sys.stdout, sys.stderr
 

@@ -1,6 +1,6 @@
 import { lastCustomSection, replaceSections } from "../../wasm/sections.ts";
 import { patched } from "../patch.ts";
-import { PYTHON_312_PATCHES } from "./cpython-patches.ts";
+import { PYTHON_312_PATCHES, SMALL_PYTHON_PATCHES } from "./cpython-patches.ts";
 
 /** The last custom section of the small engine, which holds its standard library as a zip archive. */
 export const LIBRARY_SECTION = "conun.library";
@@ -26,6 +26,6 @@ export function smallPython(engine: Uint8Array): SmallPython {
     const program = () => patched(engine, PYTHON_312_PATCHES);
     return { program, command: ["python", "-B", "-s"], library: new Map(), stackPages: 384 };
   }
-  const program = () => replaceSections(engine, new Map([[CUSTOM_SECTION, null]]));
+  const program = () => patched(replaceSections(engine, new Map([[CUSTOM_SECTION, null]])), SMALL_PYTHON_PATCHES);
   return { program, command: ["python"], library: new Map([[LIBRARY_PATH, archive]]), stackPages: 0 };
 }
