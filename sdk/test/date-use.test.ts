@@ -1,19 +1,24 @@
+import { setTimeout } from "node:timers/promises";
 import { buildProgram } from "@conun/sdk/node";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { wat } from "../../vm/test/lib/programs.ts";
+import { con } from "../src/index.ts";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
 import { type TaskRuntime, THREAD_RUNTIME } from "../src/requester/local/runtime.ts";
-import { requireNoDateUse } from "../src/requester/plan/date-use.ts";
+import { withDateCheck } from "../src/requester/plan/date-check.ts";
 import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
 import { MEASURED_TASKS, Measuring } from "../src/requester/plan/measuring.ts";
 import { type LoadedProgram, loadProgram } from "../src/requester/plan/program.ts";
+import { TrialFollower } from "../src/requester/submit/early.ts";
+import { Bench, runAll } from "./support/bench.ts";
+
+const NOW = Date.UTC(2027, 0, 8, 12);
 
 /** Tries the tasks, which must succeed, and checks them. Gives the refusal, if any, and the number of extra runs. */
 async function check(program: LoadedProgram, inputs: TaskInput[], runtime = THREAD_RUNTIME) {
-  const { first } = await peekInputs(inputs, MEASURED_TASKS, "task", 0);
-  const { results = [], failures = [] } = (await new Measuring(program, {}).first(first)) ?? {};
-  expect(failures.map(({ log }) => Buffer.from(log).toString())).to.deep.equal([]);
+  const { first, readAhead, sizes } = await peekInputs(inputs, MEASURED_TASKS, "task", 0);
+  await readAhead();
   let runs = 0;
   const counting: TaskRuntime = {
     threads: 1,
@@ -22,7 +27,15 @@ async function check(program: LoadedProgram, inputs: TaskInput[], runtime = THRE
       return runtime.run(task);
     },
   };
-  const error = await requireNoDateUse(program, first, results, {}, counting).catch((thrown) => thrown);
+  const onTried = (_, { code, log }) => expect(code, Buffer.from(log).toString()).to.equal(0);
+  const measuring = withDateCheck(new Measuring(program, { onTried }), program, {}, counting, NOW);
+  const error = await measuring
+    .first(first)
+    .then(() => measuring.largest(sizes()))
+    .then(
+      () => undefined,
+      (thrown) => thrown,
+    );
   if (error !== undefined && error.code !== "PROGRAM_REFUSED") throw error;
   return { error, runs };
 }
@@ -40,20 +53,25 @@ function scripts(language: "python" | "javascript", source: string) {
   return { run, expectAll };
 }
 
-/** A program from no script, which prints the 8 bytes of an expression of the Unix time `$now`. */
-const prebuilt = (expression: string) =>
+/** A program from no script, which prints the 8 bytes of an expression of the Unix time `$now` after some rounds of a loop. */
+const prebuilt = (expression: string, rounds = 1) =>
   loadProgram(
     wat(`(module
       (import "wasi_snapshot_preview1" "clock_time_get" (func $read (param i32 i64 i32) (result i32)))
       (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
       (memory (export "memory") 1) (data (i32.const 8) "\\00\\00\\00\\00\\08")
-      (func (export "_start") (local $now i64)
+      (func (export "_start") (local $now i64) (local $round i32)
+        (loop $work (br_if $work (i32.lt_u (local.tee $round (i32.add (local.get $round) (i32.const 1))) (i32.const ${rounds}))))
         (drop (call $read (i32.const 0) (i64.const 1) (i32.const 0)))
         (local.set $now (i64.div_u (i64.load (i32.const 0)) (i64.const 1000000000)))
         (i64.store (i32.const 0) ${expression})
         (drop (call $write (i32.const 1) (i32.const 8) (i32.const 1) (i32.const 16)))))`),
     undefined,
   );
+
+const AGE = "(i64.div_s (i64.sub (local.get $now) (i64.const 631152000)) (i64.const 31557600))";
+/** More than 2 billion steps. */
+const LONG = 1_050_000_000;
 
 describe("the check for use of today's date", function () {
   this.timeout(120_000);
@@ -64,8 +82,7 @@ describe("the check for use of today's date", function () {
   });
 
   it("refuses a prebuilt program that computes an age, and says what to do", async () => {
-    const age = "(i64.div_s (i64.sub (local.get $now) (i64.const 631152000)) (i64.const 31557600))";
-    const { error } = await check(await prebuilt(age), [""]);
+    const { error } = await check(await prebuilt(AGE), [""]);
     expect(error.message).to.contain("Task 0 gives another result");
     expect(error.hint).to.contain("Pass the date as an argument");
   });
@@ -76,23 +93,109 @@ describe("the check for use of today's date", function () {
       expect((await check(await prebuilt(expression), [""])).error, expression).to.equal(undefined);
   });
 
+  describe("with long tasks", () => {
+    it("refuses an age", async () => {
+      const program = await prebuilt(AGE, LONG);
+      const { first } = await peekInputs([""], MEASURED_TASKS, "task", 0);
+      const limited = new Measuring(program, { limits: { steps: 10n ** 10n } });
+      expect(await limited.first(first), "outlasts a slice").to.include({ cut: true });
+      expect((await check(program, [""])).error?.details).to.deep.equal({ task: 0, difference: "date" });
+    });
+
+    it("runs one of them once more if the clock does not reach the output", async () => {
+      const program = await prebuilt("(i64.const 7)", LONG);
+      expect(await check(program, ["", "", "a"])).to.deep.equal({ error: undefined, runs: 1 });
+    });
+
+    /** A job that is posted while its task runs, which ends when the test says so. */
+    async function postedEarly(expression: string) {
+      const program = await prebuilt(expression);
+      const { first, sizes } = await peekInputs([""], MEASURED_TASKS, "task", 0);
+      const whole = await new Measuring(program, {}).first(first);
+      const { promise: ended, resolve } = Promise.withResolvers<typeof whole>();
+      const running = new Map([[0, ended.then(({ results }) => results?.[0])]]);
+      const early = { ...whole, results: [], cut: true, trial: { running, ended, stop() {} } };
+      const measurer = { first: async () => undefined, largest: async () => early, stop() {} };
+      const measuring = withDateCheck(measurer, program, {}, THREAD_RUNTIME, NOW);
+      await measuring.first(first);
+      const follower = new TrialFollower({ ...(await measuring.largest(sizes())).trial, topUp: 0n });
+      const events: string[] = [];
+      void follower.follow({ id: "0x01", cancel: async () => events.push("cancelled") } as never, undefined);
+      const cleared = follower.cleared().then(
+        () => events.push("cleared"),
+        (error) => events.push(error.message),
+      );
+      await setTimeout(100);
+      expect(events).to.deep.equal([]);
+      resolve(whole);
+      await cleared;
+      return events;
+    }
+
+    it("holds back the results of a job that was posted early, and cancels it for an age", async () => {
+      expect(await postedEarly("(i64.const 7)")).to.deep.equal(["cleared"]);
+      const [first, second] = await postedEarly(AGE);
+      expect(first).to.equal("cancelled");
+      expect(second).to.contain("was cancelled").and.to.contain("Task 0 gives another result");
+    });
+
+    it("hands out no result that workers have delivered before the check has ended", async () => {
+      const bench = await Bench.start();
+      try {
+        const [conun, worker] = [await bench.conun(0), await bench.worker(2)];
+        const prepared = await conun.prepare(mixer, [mixerInput(1, 1)], { budget: con("5") });
+        const { promise: checked, resolve } = Promise.withResolvers<void>();
+        const trial = { running: new Map(), ended: checked.then(() => undefined), checked, topUp: 0n, stop() {} };
+        const job = await conun.submit({ ...prepared, trial });
+        await runAll({ jobId: job.id, spec: job.spec, hint: job.hint }, [worker]);
+        await bench.pass(2);
+        await job.settle();
+        const gathered = job.gather();
+        expect(await Promise.race([gathered, setTimeout(2_000, "held")])).to.equal("held");
+        resolve();
+        expect(await gathered).to.have.length(1);
+      } finally {
+        await bench.stop();
+      }
+    });
+  });
+
   describe("in JavaScript", () => {
     const { run, expectAll } = scripts("javascript", '(0, eval)(require("fs").readFileSync(0, "utf8"))');
 
     it("refuses a result that follows the date", () =>
       expectAll("refused", [
         "console.log(Date.now() - Date.UTC(2000, 0, 1))",
-        "console.log(Date.now() > 1.8e12 ? 'expired' : 'valid')",
-        "process.exit(Date.now() > 1.8e12 ? 1 : 0)",
+        "console.log(Date.now() > 1.7e12 ? 'expired' : 'valid')",
+        "process.exit(Date.now() > 1.7e12 ? 1 : 0)",
         "console.log(Date.now() % 997); require('fs').writeFileSync('/out/a', (Date.now() - 6e11) / 864e5 + ' days')",
       ]));
 
     it("looks beyond the first task, also in a process of its own", async () => {
       const local = new LocalRuntime(0);
-      const { error } = await run(["console.log(1)", "console.log(Date.now() > 1.8e12)"], local).finally(() =>
+      const { error } = await run(["console.log(1)", "console.log(Date.now() > 1.7e12)"], local).finally(() =>
         local.stop(),
       );
       expect(error.details).to.deep.equal({ task: 1, difference: "date" });
+    });
+
+    it("refuses a comparison with any date between 2000 and today", () =>
+      expectAll("refused", [
+        "console.log(Date.now() > Date.UTC(2002, 0, 1))",
+        "console.log(Date.now() > Date.UTC(2006, 5, 1))",
+        "console.log(Date.now(), [2002, 2005].filter((year) => Date.now() > Date.UTC(year, 0, 1)).length)",
+        "console.log(Date.now() > Date.UTC(2020, 0, 1) && Date.now() < Date.UTC(2030, 0, 1))",
+      ]));
+
+    it("accepts a comparison with a date that is still years away", () =>
+      expectAll("accepted", ["console.log(Date.now() > Date.UTC(2031, 0, 1))"]));
+
+    it("looks at the largest task, and at others all over the job", async () => {
+      const dated = "console.log(Date.now() > 1.7e12)";
+      const plain = (count: number, length: number) => Array(count).fill("0".padEnd(length));
+      expect((await run([...plain(9, 1), dated, ...plain(90, 1)])).error?.details.task).to.equal(9);
+      const { error } = await run([...plain(60, 99), ...Array(30).fill(dated), ...plain(10, 99)]);
+      expect(error?.details.task).to.be.within(60, 89);
     });
 
     it("accepts a coin that is seeded from the clock, whatever it shows", async () => {
@@ -109,11 +212,17 @@ describe("the check for use of today's date", function () {
     });
 
     it("accepts raw timestamps", () =>
-      expectAll("accepted", ["console.log(Date.now(), 'done', 'id-' + Date.now() + 7, 1175000000)"]));
+      expectAll("accepted", [
+        "console.log(Date.now(), 'done', 'id-' + Date.now() + 7, 1175000000)",
+        "console.log(String(Date.now()).padStart(13))",
+      ]));
   });
 
   describe("in Python", () => {
-    const { run, expectAll } = scripts("python", "import gzip, logging, random, sys, time\nexec(sys.stdin.read())");
+    const { run, expectAll } = scripts(
+      "python",
+      "import gzip, logging, pickle, random, struct, sys, time\nexec(sys.stdin.read())",
+    );
 
     it("refuses a plain number, and SQLite's present in a view", () =>
       expectAll("refused", [
@@ -121,6 +230,43 @@ describe("the check for use of today's date", function () {
         `import _sqlite3; db = _sqlite3.connect(":memory:"); db.execute("create view v as select date('now')")
 print(db.execute("select * from v").fetchone())`,
       ]));
+
+    const writing = (bytes: string, name = "a") => `now = time.time(); open("${name}", "wb").write(${bytes})`;
+    const npy = (type: string) =>
+      `b"\\x93NUMPY\\1\\0\\x36\\0" + b"{'descr': '<${type}', 'shape': (1,), }".ljust(53) + b"\\n"`;
+
+    it("refuses an age in a binary file", () =>
+      expectAll("refused", [
+        writing('struct.pack("<3d", 0, (int(now) - 631152000) / 86400, 1.5)'),
+        writing('struct.pack("<2f", (int(now) - 631152000) / 86400, 1.5)'),
+        writing('struct.pack("<3i", 7, (int(now) - 631152000) // 86400, -1)'),
+        writing(`${npy("i8")} + struct.pack("<q", 1000 * (int(now) - 631152000))`),
+        writing("pickle.dumps({'age': (int(now) - 631152000) // 31557600})"),
+      ]));
+
+    it("accepts binary files with stamps, raw times or seeded numbers", () =>
+      expectAll("accepted", [
+        "import zipfile\nwith zipfile.ZipFile('a.zip', 'w') as file: file.writestr('a', 'b')",
+        "import tarfile\nwith tarfile.open('a.tar', 'w') as file: one = tarfile.TarInfo('a'); one.mtime = int(time.time()); file.addfile(one)",
+        writing(
+          'b"\\x89PNG\\r\\n\\x1a\\n\\0\\0\\0\\7tIME" + struct.pack(">HI", 1970 + int(now) // 31557600, int(now) % 86400)',
+        ),
+        writing('b"%%PDF-1.4\\0/CreationDate (D:%d0101)" % (1970 + int(now) // 31557600)'),
+        writing("bytes([3, 70 + int(now) // 31557600, 1, 1, 0])", "a.dbf"),
+        writing('struct.pack("<2d", now, 1.5)'),
+        writing('struct.pack("<2i", int(now), 5)'),
+        writing(`${npy("i8")} + struct.pack("<q", time.time_ns())`),
+        writing('struct.pack("<d", random.Random(int(now)).random())'),
+      ]));
+
+    it("accepts durations that a float rounds differently in 2000", () =>
+      expectAll(
+        "accepted",
+        [0, 1, 2, 3, 4, 5].map(
+          (reads) =>
+            `start = time.time(); ${"time.time(); ".repeat(reads)}print(time.time() - start, time.time() * 1e3 - start * 1e3)`,
+        ),
+      ));
 
     it("runs a task once more if the clock does not reach its output", async () => {
       const source =

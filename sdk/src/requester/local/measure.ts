@@ -49,6 +49,8 @@ export interface Trial {
   readonly running: ReadonlyMap<number, Promise<TriedTask | undefined>>;
   /** The final measurement, or undefined if the trial was stopped. Rejects with the reason to refuse the job. */
   readonly ended: Promise<Measurement | undefined>;
+  /** @internal The date check, if it is still to come. No result is handed out before it ends. `ended` rejects if it does. */
+  readonly checked?: Promise<void>;
   /** Ends the tasks. */
   stop(): void;
 }

@@ -1,70 +1,146 @@
 /** Compares what one task gives under different wall clocks. */
 import type { TaskResult } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
+import { arrayReader } from "./number-arrays.ts";
 
-const YEARS = { early: 2007, late: 2035 } as const;
+/** The sandbox's own clock, one between, and the real one. */
+export type Era = "own" | "early" | "today";
+/** Unix times at which the clock is started. */
+export type Eras = Readonly<Record<Era, number>>;
+export type Outcome = Pick<TaskResult, "kind" | "code" | "output">;
+
+const DAY = 86_400;
+const OWN = Date.UTC(2000, 0, 1) / 1000;
+/** From this year on, a Unix time has as many digits as today, and as a float the same precision. */
+const EARLY = Date.UTC(2007, 2, 13) / 1000;
 /**
- * Unix times at which the clock is started, on different days of the week and of the year. A float has the same precision at
- * both, so durations are rounded alike, and both fit in 32 bits.
+ * Starts of the clock just before a Unix time in seconds loses a bit of its precision as a float, even with the year that
+ * scripts add, and just after one in milliseconds has lost it too. Durations are rounded differently on the two sides.
  */
-export const ERAS: Readonly<Record<keyof typeof YEARS, number>> = {
-  early: Date.UTC(YEARS.early, 2, 13) / 1000,
-  late: Date.UTC(YEARS.late, 7, 18) / 1000,
-};
+export const PRECISION_LOSS = { before: Date.UTC(2003, 0, 11) / 1000, after: Date.UTC(2004, 10, 9) / 1000 } as const;
 /** The Unix times from which a clock's readings count, and how many seconds a reading may lie from its era. */
 const ORIGINS = [
   // Scripts add up to a year to the clock.
-  { origin: 0, seconds: 2 * 366 * 86_400 },
+  { origin: 0, seconds: 2 * 366 * DAY },
   // A library that was imported into a snapshot has seen the machine's own start, as for `relativeCreated` in Python's logs.
-  { origin: Date.UTC(2000, 0, 1) / 1000, seconds: 3_600 },
+  { origin: OWN, seconds: 3_600 },
 ] as const;
-/** A number is near another within this share of the distance between the eras. An age may move by 1 of 28 years. */
-const NEAR = 1 / 20;
+/** A number is near another within this share of the distance between the eras. An age may move by 1 of 19 years. */
+const NEAR = 1 / 15;
 const NUMBER = /(\d+(?:\.\d+)?(?:e[-+]?\d+)?)/i;
+/** The bytes of a dBASE file, as in a shapefile, that hold the day on which it was written. */
+const DBASE_STAMP = [1, 4] as const;
 
-/** A text cut at its numbers, which have the odd places. */
-type Tokens = readonly string[];
+/** The eras for a real time in milliseconds. Today's starts at the next midnight that is not on the sandbox's day of the week. */
+export function erasAt(now: number): Eras {
+  const midnight = Math.ceil(now / 1000 / DAY) * DAY;
+  return { own: OWN, early: EARLY, today: (midnight - OWN) % (7 * DAY) === 0 ? midnight + DAY : midnight };
+}
 
-/** A part of the output that differs between the eras. */
+/** The numbers of a part of the output, and what stands between them. */
+type Tokens = readonly (string | number)[];
+
+/** A part of the output that differs between two eras. */
 export interface Change {
-  readonly place: number;
-  readonly early: Tokens;
-  readonly late: Tokens;
+  readonly eras: readonly Era[];
+  /** Whether the part is much the same in a run that started shortly after one of these eras. */
+  holds(era: Era, shifted: Outcome): boolean;
+  /** Whether it changes only between the runs at {@link PRECISION_LOSS}. Absent if it changes after the early era. */
+  readonly isRounding?: (before: Outcome, after: Outcome) => boolean;
 }
 
-/** How a task ended, what it printed, and each of its files. A binary file counts as empty: it may hold any stamp. */
-export function partsOf({ kind, code, output }: TaskResult): Tokens[] {
+/** How a task ended, what it printed, and each of its files. */
+function partsOf({ kind, code, output }: Outcome): Uint8Array[] {
   const { stdout, files } = splitOutput(output);
-  const decoder = new TextDecoder("latin1");
-  const texts = [...files.values()].map((file) => (file.includes(0) ? "" : decoder.decode(file)));
-  return [[`${kind} ${code}`], ...[decoder.decode(stdout), ...texts].map((text) => text.split(NUMBER))];
+  const contents = [...files].map(([path, file]) =>
+    /\.dbf$/i.test(path) ? new Uint8Array(file).fill(0, ...DBASE_STAMP) : file,
+  );
+  return [new TextEncoder().encode(`${kind} ${code}`), stdout, ...contents];
 }
 
-/** The parts that differ in more than raw timestamps. Libraries may stamp a file, so one that names the year is left out. */
-export function changedParts(earlyParts: readonly Tokens[], lateParts: readonly Tokens[]): Change[] {
-  return Array.from({ length: Math.max(earlyParts.length, lateParts.length) }, (_, place) => {
-    return { place, early: earlyParts[place] ?? [], late: lateParts[place] ?? [] };
-  }).filter(({ place, early, late }) => {
-    if (early.length !== late.length) return true;
-    const pairs = early.map((one, at) => [one, late[at] ?? ""] as const).filter(([one, other]) => one !== other);
+export const isSameBytes = (one: Uint8Array, other: Uint8Array): boolean =>
+  one.length === other.length && one.every((byte, at) => byte === other[at]);
+
+const latin1 = (bytes: Uint8Array): string => new TextDecoder("latin1").decode(bytes);
+const isBinary = (bytes: Uint8Array): boolean =>
+  bytes.includes(0) || new TextDecoder().decode(bytes).includes("\uFFFD");
+const textTokens = (bytes: Uint8Array): Tokens =>
+  latin1(bytes)
+    .split(NUMBER)
+    .map((token, at) => (at % 2 === 1 ? Number(token) : token));
+/** A binary file of another format is one token. A stamp in it changes within a day, so it does not pass for a date. */
+const oneToken = (bytes: Uint8Array): Tokens => [latin1(bytes)];
+
+/** The parts that differ between the eras in more than their stamps. */
+export function changesOf(outcomes: Readonly<Record<Era, Outcome>>, eras: Eras): Change[] {
+  const all = [outcomes.own, outcomes.early, outcomes.today].map(partsOf);
+  const partAt = (parts: readonly Uint8Array[], place: number): Uint8Array => parts[place] ?? new Uint8Array(0);
+  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).flatMap((_, place) => {
+    const versions = all.map((parts) => partAt(parts, place));
+    if (versions.every((version) => isSameBytes(version, partAt(versions, 0)))) return [];
     const isFile = place > 1;
-    if (isFile && pairs.some(([one, other]) => one.startsWith(`${YEARS.early}`) && other.startsWith(`${YEARS.late}`)))
-      return false;
-    return pairs.some(([one, other]) => !areTimestamps(Number(one), Number(other)));
+    const readArray = versions.some(isBinary) ? arrayReader(versions) : undefined;
+    const read = readArray ?? (isFile && versions.some((file) => file.includes(0)) ? oneToken : textTokens);
+    const [own = [], early = [], today = []] = versions.map((version): Tokens => read(version));
+    if (isFile && readArray === undefined && namesYear(early, today, eras)) return [];
+    const tokens = { own, early, today };
+    const tokensOf = (outcome: Outcome): Tokens => read(partAt(partsOf(outcome), place));
+    const between = (one: Era, other: Era): Change => ({
+      eras: [one, other],
+      holds: (era, shifted) => isNear(tokensOf(shifted), tokens[era], tokens[era === one ? other : one]),
+    });
+    if (differsLate(early, today, eras)) return [between("early", "today")];
+    const agree = agreementBeside(early, today);
+    if (agree(own, early)) return [];
+    const isRounding = (before: Outcome, after: Outcome): boolean =>
+      agree(own, tokensOf(before)) && agree(tokensOf(after), early);
+    return [{ ...between("own", "today"), isRounding }];
   });
+}
+
+/** Whether a file names the year of its clock, as it does if a library has stamped it. Scripts may be in the next year. */
+function namesYear(early: Tokens, today: Tokens, eras: Eras): boolean {
+  const names = (token: Tokens[number] | undefined, start: number): boolean => {
+    const year = new Date(1000 * start).getUTCFullYear();
+    const years = [`${year}`, `${year + 1}`];
+    return years.some((one) => (typeof token === "string" ? token.includes(one) : `${token}`.startsWith(one)));
+  };
+  const isStamp = (token: Tokens[number], at: number): boolean =>
+    token !== today[at] && names(token, eras.early) && names(today[at], eras.today);
+  return early.length === today.length && early.some(isStamp);
+}
+
+/** Whether a part changes after the early era in more than raw timestamps. */
+const differsLate = (early: Tokens, today: Tokens, eras: Eras): boolean =>
+  early.length !== today.length ||
+  early.some((token, at) => !Object.is(token, today[at]) && !areTimestamps(Number(token), Number(today[at]), eras));
+
+/**
+ * Compares versions of a part beside its timestamps, which are all that differs between `early` and `today`. If it has any,
+ * padding does not count either, since a Unix time has gained a digit in 2001.
+ */
+function agreementBeside(early: Tokens, today: Tokens): (one: Tokens, other: Tokens) => boolean {
+  const isTimestamp = early.map((token, at) => !Object.is(token, today[at]));
+  const hasTimestamps = isTimestamp.includes(true);
+  const plain = (token: Tokens[number] | undefined): Tokens[number] | undefined =>
+    hasTimestamps && typeof token === "string" ? token.replace(/[ =-]+/g, " ").trim() : token;
+  return (one, other) =>
+    one.length === other.length &&
+    one.every((token, at) => isTimestamp[at] || Object.is(plain(token), plain(other[at])));
 }
 
 /** Whether two numbers are readings of the clock in their eras, in seconds or with further digits. */
-const areTimestamps = (early: number, late: number): boolean =>
+const areTimestamps = (early: number, today: number, eras: Eras): boolean =>
   ORIGINS.some(({ origin, seconds }) => {
-    const unit = 10 ** Math.max(0, Math.round(Math.log10(early / (ERAS.early - origin))));
-    return Math.max(Math.abs(origin + early / unit - ERAS.early), Math.abs(origin + late / unit - ERAS.late)) < seconds;
+    const unit = 10 ** Math.max(0, Math.round(Math.log10(early / (eras.early - origin))));
+    const distance = (reading: number, start: number): number => Math.abs(origin + reading / unit - start);
+    return Math.max(distance(early, eras.early), distance(today, eras.today)) < seconds;
   });
 
-/** Whether a part is the same text as in its own era, with numbers that are far closer to that than to the other era. */
-export function isNear(part: Tokens, own: Tokens, other: Tokens): boolean {
+/** Whether a part is the same as in its own era, but for numbers that are far closer to that than to the other era. */
+function isNear(part: Tokens, own: Tokens, other: Tokens): boolean {
   const distance = (tokens: Tokens, at: number): number => Math.abs(Number(tokens[at]) - Number(own[at]));
   const isNearNumber = (at: number): boolean =>
-    at % 2 === 1 && other.length === own.length && distance(part, at) <= NEAR * distance(other, at);
-  return part.length === own.length && part.every((token, at) => token === own[at] || isNearNumber(at));
+    typeof own[at] === "number" && other.length === own.length && distance(part, at) <= NEAR * distance(other, at);
+  return part.length === own.length && part.every((token, at) => Object.is(token, own[at]) || isNearNumber(at));
 }

@@ -105,6 +105,8 @@ export interface InputSizes {
   readonly meanSize: number;
   /** Of several the last: where parameters are tried in turn, they mostly grow. */
   readonly largest: SizedTask | undefined;
+  /** Some small inputs at even distances. */
+  readonly spread?: readonly SizedTask[];
 }
 
 /** The first inputs of a job, and all of them, read once: the first are kept and handed out again. */
@@ -121,6 +123,8 @@ export interface PeekedInputs {
 
 /** Inputs, and bytes of those that are not files, that are held in memory to plan a job before its upload. */
 const READ_AHEAD = { inputs: 100_000, bytes: 64 * 2 ** 20 } as const;
+/** How many inputs from all over a job are kept at most, and the bytes of each. */
+const SPREAD = { inputs: 16, bytes: 2 ** 20 } as const;
 
 /**
  * Reads the first `count` inputs ahead. What is synchronous stays so: awaiting a million inputs costs seconds.
@@ -139,6 +143,8 @@ export async function peekInputs(
     throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
   let [seen, bytes] = [0, 0];
   let largest: SizedTask | undefined;
+  let spread: SizedTask[] = [];
+  let stride = 1;
   let usesJobSeed = false;
   const see = (input: TaskInput): SizedTask => {
     usesJobSeed ||= isStdin(input) || input.seed === undefined;
@@ -146,6 +152,11 @@ export async function peekInputs(
     const sized = { index, size: sizeOf(input), task: seeded(toTask(input, program), index, seed) };
     bytes += sized.size;
     if (sized.size >= (largest?.size ?? 0)) largest = sized;
+    if (index % stride === 0 && sized.size <= SPREAD.bytes) spread.push(sized);
+    if (spread.length > SPREAD.inputs) {
+      stride *= 2;
+      spread = spread.filter((kept) => kept.index % stride === 0);
+    }
     return sized;
   };
   const iterator = Symbol.asyncIterator in inputs ? inputs[Symbol.asyncIterator]() : inputs[Symbol.iterator]();
@@ -160,7 +171,7 @@ export async function peekInputs(
   return {
     first,
     all: rest(kept, iterator as never, (input) => see(input).task),
-    sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
+    sizes: () => ({ count: seen, meanSize: bytes / seen, largest, spread: [...spread] }),
     usesJobSeed: () => usesJobSeed,
     readAhead: async () => {
       for (let held = 0; seen <= READ_AHEAD.inputs && held <= READ_AHEAD.bytes;) {

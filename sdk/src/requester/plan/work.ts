@@ -14,7 +14,7 @@ import { auditedJob, plannedConfidence, wantsAudits } from "./audits.ts";
 import { LEAST_BATCHES } from "./batching.ts";
 import { fundsOf } from "./chain-view.ts";
 import { type CostEstimate, estimateCost, little } from "./cost.ts";
-import { requireNoDateUse } from "./date-use.ts";
+import { withDateCheck } from "./date-check.ts";
 import { affordsEarly, allowsEarly } from "./early.ts";
 import { Measuring } from "./measuring.ts";
 import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "./plan.ts";
@@ -63,16 +63,7 @@ export function measuringFor(
   const measuring = allowsSegments(options, chain)
     ? new SegmentMeasuring(program, options, meter ?? runtime, chain, requireKey)
     : new Measuring(program, options, meter ?? runtime);
-  const timed = meter?.around(measuring) ?? measuring;
-  return {
-    async first(tasks) {
-      const soFar = await timed.first(tasks);
-      if (soFar?.results !== undefined) await requireNoDateUse(program, tasks, soFar.results, options, runtime);
-      return soFar;
-    },
-    largest: (sizes, mayStop) => timed.largest(sizes, mayStop),
-    stop: () => timed.stop(),
-  };
+  return withDateCheck(meter?.around(measuring) ?? measuring, program, options, runtime);
 }
 
 /** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */

@@ -1,9 +1,11 @@
 import { isSuspended } from "@conun/vm";
+import { abortable } from "../../abort.ts";
 import { getChainParameters } from "../../client/actions/market/rules.ts";
 import { lab } from "../../extensions/requester.ts";
 import { isPrivate } from "../../private/spec.ts";
 import { lotteryBlocksOf } from "../../protocol/lottery.ts";
 import { runtimeOf } from "../local/runtime.ts";
+import type { JobGuard } from "../submit/early.ts";
 import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import type { JobData } from "../track/job-data.ts";
@@ -26,7 +28,7 @@ export interface ReaderParts {
   readonly data: JobData;
   /** The tasks that ran on this machine before the job was posted, and those that still do. */
   readonly tried: CheckOptions["tried"];
-  readonly trial: Pick<CheckOptions, "running"> | undefined;
+  readonly trial: (Pick<CheckOptions, "running"> & Pick<JobGuard, "cleared">) | undefined;
 }
 
 /** Downloads and decrypts what the workers of one job have published. Every verifier reads through it. */
@@ -79,7 +81,7 @@ export class ResultReader {
         return withNodes(candidate, await results);
       },
     };
-    yield* readResults(followed, {
+    const results = readResults(followed, {
       final,
       checksEarly,
       untilRevealed,
@@ -87,6 +89,11 @@ export class ResultReader {
       timeout: timeouts.outputs,
       signal,
     });
+    if (trial?.cleared === undefined) return yield* results;
+    for await (const result of results) {
+      if (!isSuspended(result)) await abortable(trial.cleared(), signal);
+      yield result;
+    }
   }
 
   /** The accepted or leading results of one batch; undefined if it has none. */

@@ -45,6 +45,8 @@ export type ReadBatch = (batch: bigint, signal: AbortSignal) => Promise<readonly
 export interface JobGuard {
   readonly running?: Trial["running"];
   throwIfRefused(read: ReadBatch): Promise<void>;
+  /** Resolves when the job's results may be handed out. Rejects as {@link throwIfRefused} does. */
+  cleared?(): Promise<void>;
 }
 
 /** Acts on a trial for the job that was posted beside it: tops up its budget, or cancels it. */
@@ -81,6 +83,14 @@ export class TrialFollower implements JobGuard {
   /** Throws the trial's reason to refuse the job, if it has found one, once the job is cancelled. */
   async throwIfRefused(): Promise<void> {
     if (this.#refusal !== undefined) throw await this.#refusal;
+  }
+
+  async cleared(): Promise<void> {
+    const { checked, ended } = this.#trial;
+    await checked?.catch(async (reason: unknown) => {
+      await ended.catch(() => undefined); // by then, `follow` has begun to cancel the job
+      throw (await this.#refusal) ?? reason;
+    });
   }
 
   /** Resolves with true at the first task that succeeds, or when the trial ends with a measurement and no refusal. */
