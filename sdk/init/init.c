@@ -2,7 +2,8 @@
 #include <stddef.h>
 
 #if defined(__x86_64__)
-enum { WRITE = 1, CLONE = 56, EXECVE = 59, EXIT = 60, WAIT4 = 61, SETSID = 112 };
+enum { READ = 0, WRITE = 1, CLOSE = 3, NANOSLEEP = 35, GETDENTS = 217, OPENAT = 257 };
+enum { CLONE = 56, EXECVE = 59, EXIT = 60, WAIT4 = 61, SETSID = 112 };
 
 __asm__(".globl _start\n"
         "_start: mov %rsp, %rdi\n"
@@ -18,7 +19,8 @@ static long call(long number, long first, long second, long third) {
   return number;
 }
 #elif defined(__aarch64__)
-enum { WRITE = 64, EXIT = 93, SETSID = 157, CLONE = 220, EXECVE = 221, WAIT4 = 260 };
+enum { OPENAT = 56, CLOSE = 57, GETDENTS = 61, READ = 63, WRITE = 64, NANOSLEEP = 101 };
+enum { EXIT = 93, SETSID = 157, CLONE = 220, EXECVE = 221, WAIT4 = 260 };
 
 __asm__(".globl _start\n"
         "_start: mov x0, sp\n"
@@ -38,7 +40,9 @@ static long call(long number, long first, long second, long third) {
 
 enum { ENOENT = 2, EINTR = 4, ENOEXEC = 8, EACCES = 13, ENOTDIR = 20 };
 enum { CANNOT_RUN = 126, NOT_FOUND = 127, SIGNALLED = 128 };
-enum { STDERR = 2, SIGCHLD = 17, ANY_CHILD = -1, PATH_MAX = 4096 };
+enum { STDERR = 2, SIGCHLD = 17, ANY_CHILD = -1, WNOHANG = 1, PATH_MAX = 4096 };
+// Built images wait as long: sdk/src/node/images/lingering.ts.
+enum { POLL_NANOSECONDS = 20'000'000, MAX_IDLE_POLLS = 50, MAX_POLLS = 3000 };
 
 /** The number of characters before the first `end`, or of all. */
 static size_t span(const char *text, char end) {
@@ -122,6 +126,59 @@ static long search_and_execute(const char *name, char **command, char **environm
   }
 }
 
+/** Whether a process of /proc runs, or waits for the disk. Its state follows the last parenthesis of its `stat` file. */
+static bool is_computing(long proc, const char *id) {
+  char text[128];
+  copy(copy(text, id, span(id, '\0')), "/stat", sizeof "/stat");
+  long file = call(OPENAT, proc, (long)text, 0);
+  long end = call(READ, file, (long)text, sizeof text);
+  call(CLOSE, file, 0, 0);
+  for (long at = end - 3; at > 0; at--) {
+    if (text[at] == ')') return text[at + 2] == 'R' || text[at + 2] == 'D';
+  }
+  return false;
+}
+
+static bool is_another_computing() {
+  struct entry {
+    long inode, next;
+    unsigned short size;
+    char type, name[];
+  };
+  alignas(struct entry) char entries[4096];
+  long proc = call(OPENAT, 0, (long)"/proc", 0);
+  bool found = false;
+  for (long size; !found && (size = call(GETDENTS, proc, (long)entries, sizeof entries)) > 0;) {
+    for (long at = 0; !found && at < size; at += ((struct entry *)(entries + at))->size) {
+      const char *id = ((struct entry *)(entries + at))->name;
+      bool is_other_process = id[0] >= '1' && id[0] <= '9' && (id[0] != '1' || id[1] != '\0');
+      found = is_other_process && is_computing(proc, id);
+    }
+  }
+  call(CLOSE, proc, 0, 0);
+  return found;
+}
+
+/** Lets the command's background processes finish, such as `>(gzip >a.gz)`. Returns false if one remains. */
+static bool await_others() {
+  const long pause[] = {0, POLL_NANOSECONDS};
+  for (int polls = 0, idle = 0; polls < MAX_POLLS && idle < MAX_IDLE_POLLS; polls++) {
+    long ended;
+    do ended = call(WAIT4, ANY_CHILD, 0, WNOHANG);
+    while (ended > 0);
+    if (ended < 0) return true;
+    idle = is_another_computing() ? 0 : idle + 1;
+    call(NANOSLEEP, (long)pause, 0, 0);
+  }
+  return false;
+}
+
+[[noreturn]] static void finish(int code) {
+  if (await_others()) leave(code);
+  report("conun: error: the task left a process running, which was ended. Wait for it, or kill it before the end\n");
+  leave(code == 0 ? 1 : code);
+}
+
 /** The stack begins with the number of arguments. They and the variables follow, as lists that end with a null pointer. */
 [[noreturn]] void start(long *stack) {
   char **command = (char **)stack + 2;
@@ -135,7 +192,7 @@ static long search_and_execute(const char *name, char **command, char **environm
     int status = 0;
     long ended = call(WAIT4, ANY_CHILD, (long)&status, 0);
     int signal = status & 0x7f;
-    if (ended == child) leave(signal == 0 ? status >> 8 : SIGNALLED + signal);
+    if (ended == child) finish(signal == 0 ? status >> 8 : SIGNALLED + signal);
     if (ended < 0 && ended != -EINTR) fail(name, "could not be waited for", CANNOT_RUN);
   }
 }

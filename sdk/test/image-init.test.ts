@@ -85,6 +85,14 @@ describe("the command of a saved image", function () {
     expect(await shell(script)).to.include({ ending: 0, stdout: "done\n" });
   });
 
+  it("has its background processes finished, and fails if one stays idle", async () => {
+    const late = "(while [ -e /proc/$$ ]; do :; done; sleep 0.2; echo late) & echo first";
+    expect(await shell(late)).to.include({ ending: 0, stdout: "first\nlate\n" });
+    const { ending, log } = await shell("sleep 1000 &");
+    expect(ending).to.equal(1);
+    expect(log).to.include("the task left a process running");
+  });
+
   for (const [name, code, reason] of [
     ["absent", 127, "or its interpreter was not found"],
     ["./sh", 127, "or its interpreter was not found"],
