@@ -512,9 +512,6 @@ importers:
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
-      '@conun/storage-node':
-        specifier: workspace:*
-        version: link:../storage-node
       '@conun/vm':
         specifier: workspace:*
         version: link:../vm

@@ -19,8 +19,6 @@ verifyDepsBeforeRun: install
 saveExact: true
 preferWorkspacePackages: true
 linkWorkspacePackages: true
-# The SDK names the storage node as an optional peer; `scripts/build.ts` knows the order, `lint` stops other cycles.
-ignoreWorkspaceCycles: true
 
 # Tests and scripts use our packages. Named in package.json, they would make npm fail before `prepare` runs.
 packageExtensions:

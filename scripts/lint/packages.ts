@@ -17,9 +17,6 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["subgraph", ["contracts", "vm", "sdk", "cli-kit", "worker-node", "cli"]],
 ]);
 
-/** The one way back, for names that releases had in the SDK: `docs/design/decisions/storage.md`. */
-const WAY_BACK = { file: at("sdk/src/storage/service/stand-ins.ts"), target: "@conun/storage-node" };
-
 const IMPORT = /\b(?:from|import|require|import\.meta\.resolve)\s*\(?\s*["']([^"']+)["']/g;
 
 /** Module names that a source imports, exports from or resolves. */
@@ -27,7 +24,6 @@ export const importsOf = (source: string): string[] => [...source.matchAll(IMPOR
 
 /** Why an import in a file of a package is wrong, or undefined when it is right. */
 export function wrongImport(folder: string, file: string, target: string): string | undefined {
-  if (file === WAY_BACK.file && target === WAY_BACK.target) return undefined;
   const own = at(folder);
   if (target.startsWith(".")) {
     const path = resolve(dirname(file), target);

@@ -74,7 +74,7 @@ const FRONT_ENDS: Places = {
 /** They put a deployment, a requester, a worker or a storage service together from the core and the extensions. */
 const ROOTS: Places = {
   "contracts/src/deploy": ["deploy.ts"],
-  "sdk/src": ["node/conun.ts", "storage/service/stand-ins.ts", "testing/market.ts"],
+  "sdk/src": ["node/conun.ts", "testing/market.ts"],
   "worker-node/src": ["main.ts", "run.ts", "node.ts", "worker.ts", "composition.ts"],
   "worker-node/src/runtime": ["computing.ts"],
   "worker-node/src/store": ["open-keeper.ts"],

@@ -13,7 +13,7 @@ export interface AnswerOffer {
 
 /** What the storage service of a checkout answers, asked on this machine, by request. */
 export async function routesOf(root: string): Promise<Record<string, AnswerOffer>> {
-  const { createStorageService } = await load<typeof import("@conun/sdk/storage")>(root, "sdk/src/storage/index.ts");
+  const { createStorageService } = await load<typeof import("@conun/storage-node")>(root, "storage-node/src/index.ts");
   const open = createStorageService({ dataDir: null });
   const closed = createStorageService({ dataDir: null, token: "secret" });
   await Promise.all([open.start(), closed.start()]);

@@ -1,4 +1,3 @@
-export type * from "./client/actions/aliases.ts";
 export * from "./client/actions/exchange.ts";
 export * from "./client/actions/machine.ts";
 export * from "./client/actions/market/accounts.ts";
@@ -6,7 +5,6 @@ export * from "./client/actions/market/batches.ts";
 export * from "./client/actions/market/delivery.ts";
 export * from "./client/actions/market/getJobSpec.ts";
 export * from "./client/actions/market/jobs.ts";
-export * from "./client/actions/market/released.ts";
 export * from "./client/actions/market/rules.ts";
 export * from "./client/actions/market/scan.ts";
 export * from "./client/actions/market/work.ts";
@@ -170,7 +168,7 @@ export { wasPrepaid } from "./requester/settle/was-prepaid.ts";
 export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
 export type { PreparedJob } from "./requester/submit/prepare.ts";
 export type { PreparedRepost } from "./requester/submit/prepare-repost.ts";
-export type { ChunkOptions, Demanded, RequestedData } from "./requester/track/data-request.ts";
+export type { ChunkOptions, RequestedData } from "./requester/track/data-request.ts";
 export {
   type Explanation,
   sentence as describeEvent,

@@ -7,7 +7,7 @@ import {
   con,
   encodeJobSpec,
   eventsOf,
-  type FundParameters,
+  type fund,
   getMarketCap,
   type JobSpec,
   NOBODY,
@@ -27,14 +27,14 @@ const SPEC: JobSpec = {
 };
 
 /** What the compiler has to say of calls; nobody runs it. */
-export function compiles(client: Client, unknown: unknown[], fund: FundParameters): unknown[] {
+export function compiles(client: Client, unknown: unknown[], funding: Parameters<typeof fund>[1]): unknown[] {
   return [
-    // As released: any array will do, also for a function that is only named at run time.
+    // Any array will do, also for a function that is only named at run time.
     readContract(client, "market", "credit", unknown),
     writeContract(client, "market", "fund", unknown, {}),
     writeContract(client, "market", "fund", [SPEC, "5"], {}),
     writeContract<"market">(client, "market", String(unknown[0]), unknown, {}),
-    writeContract(client, "market", "fund", fund),
+    writeContract(client, "market", "fund", funding),
     // @ts-expect-error an amount is a whole number
     writeContract(client, "market", "fund", { spec: SPEC, amount: "5" }),
     // @ts-expect-error the amount is missing

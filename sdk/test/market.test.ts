@@ -17,9 +17,7 @@ import {
   fromUnits,
   getAccount,
   getAllotment,
-  getAuditRate,
   getBalance,
-  getBarred,
   getCredit,
   getDrawn,
   getHandBackAllowance,
@@ -43,6 +41,7 @@ import {
   marketActions,
   NOBODY,
   post,
+  readContract,
   release,
   reveal,
   settle,
@@ -576,11 +575,12 @@ describe("SDK on a real chain", function () {
       ),
     ).to.equal(true);
     await bench.pass(6);
-    const asked = { jobId: again.id, spec: again.spec, batch: 0n, owner };
-    expect(await getBarred(conun.client, asked)).to.equal(false);
+    const isBarred = () => readContract(conun.client, "market", "barred", [again.id, 0n, owner]);
+    expect(await isBarred()).to.equal(false);
     await expire(conun.client, { spec: again.spec, batch: 0n, slot: 0 });
-    expect(await marketActions(conun.client).getBarred(asked)).to.equal(true);
-    expect(await getAuditRate(conun.client, asked), "of a job by votes").to.equal(0);
+    expect(await isBarred()).to.equal(true);
+    const rate = await readContract(conun.client, "market", "auditRateOf", [again.spec, 0n, owner]);
+    expect(rate, "of a job by votes").to.equal(0n);
     const turn = (await again.state()).batches.get(0n)?.assignments[0];
     expect(turn?.status).to.equal("expired");
     expect((turn?.penaltyUnits ?? 0n) > 0n).to.equal(true);

@@ -1,3 +1,4 @@
+import { createStorageService } from "@conun/storage-node";
 import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
@@ -10,7 +11,6 @@ import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { JobReports } from "../src/status/job-reports.ts";
-import { createStorageService } from "../src/storage/index.ts";
 import { inTrustedLab, reportLeases } from "./support/leases.ts";
 import { outputWith } from "./support/outputs.ts";
 import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";

@@ -25,9 +25,7 @@ import {
   getBondCredit,
   getBonds,
   getChainParameters,
-  getContests,
   getDemandPayment,
-  getDemandPlaces,
   getDemandStatus,
   getDisputeEvents,
   getGameClock,
@@ -46,7 +44,6 @@ import {
   post,
   type ResultRoot,
   readContract,
-  restore,
   reveal,
   setMarketCap,
   settle,
@@ -56,6 +53,7 @@ import {
   toUnits,
   transfer,
   withdrawBonds,
+  writeContract,
 } from "../src/index.ts";
 import { viewChain } from "../src/requester/plan/chain-view.ts";
 import { planJob } from "../src/requester/plan/plan.ts";
@@ -254,8 +252,8 @@ describe("resolvers: a second version of the machine beside the first", function
     const lost = await challenge(stranger, at(old, 1n));
     const underSecond = await challenge(stranger, { ...at(next, 0n), resolver: second });
     const asked = await demandChunk(stranger, { ...at(old, 0n), kind: "output" });
-    expect(await getContests(stranger, { jobId: old.jobId, batch: 0n, slot: 0 })).to.equal(2n);
-    const places = await getDemandPlaces(stranger, { jobId: old.jobId, batch: 0n, slot: 0, turn: 0 });
+    expect(await readContract(stranger, "market", "contests", [old.jobId, 0n, 0])).to.equal(2n);
+    const places = await readContract(stranger, "disputeGame", "demandPlaces", [old.jobId, 0n, 0, 0]);
     expect(places, "nothing keeps others from asking").to.deep.equal([0, 0, 0, 0]);
     expect(await getGameClock(stranger, { id: underSecond.id, resolver: second })).to.include({ state: "challenged" });
     expect(await getGameClock(stranger, { id: underSecond.id })).to.include({ state: "none" });
@@ -280,7 +278,7 @@ describe("resolvers: a second version of the machine beside the first", function
     expect(await getResolverClosed(stranger, { resolver: first })).to.equal(true);
     expect(await getResolverStatus(stranger, { resolver: first })).to.equal("added");
     await refused(work(open, old, 2n), "ResolverVoid");
-    await refused(restore(stranger, { quarantineId: slashes[1] as bigint }), "SlashNotRestorable");
+    await refused(writeContract(stranger, "market", "restore", [slashes[1]], {}), "SlashNotRestorable");
     await carryOut(overturnDecision(treasury.deployment.market, slashes.slice(1)));
     const planned = viewChain(stranger, { resolver: first });
     expect(await planned.then(String, (reason: unknown) => reason)).to.have.property("code", "RESOLVER_MISSING");
@@ -315,9 +313,9 @@ describe("resolvers: a second version of the machine beside the first", function
     const state = await getJobState(stranger, { jobId: old.jobId });
     expect([0n, 1n].map((batch) => state.batches.get(batch)?.status)).to.deep.equal(["refunded", "open"]);
     expect(state.batches.get(0n)?.assignments.map(({ status }) => status)).to.deep.equal(["paid"]);
-    await restore(stranger, { quarantineId: slashes[1] as bigint });
+    await writeContract(stranger, "market", "restore", [slashes[1]], {});
     expect((await getAccount(open, { owner: addressOf(open) })).stake).to.equal(stakeAtFirst);
-    await refused(restore(stranger, { quarantineId: slashes[0] as bigint }), "SlashNotRestorable");
+    await refused(writeContract(stranger, "market", "restore", [slashes[0]], {}), "SlashNotRestorable");
     expect(lost.id).to.not.equal(underFirst.id);
     await refused(
       collectDemand(stranger, { asked: { ...at(old, 0n).named, kind: "output", position: 0n, index: 0 } }),

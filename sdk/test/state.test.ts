@@ -9,21 +9,19 @@ import {
   createClient,
   getAssignment,
   getAuditStatus,
-  getBarred,
   getBatch,
   getChainParameters,
-  getContests,
   getJob,
   getJobState,
   getResolverStatus,
   getResultRoot,
-  getStepPriceAt,
   getWindowEnd,
   type Hex,
   isContractError,
   type JobId,
   type JobSpec,
   type JobState,
+  readContract,
   solvency,
 } from "../src/index.ts";
 import { awaitsAudit, isDrawn, mostAuditRate } from "../src/protocol/audits.ts";
@@ -115,7 +113,7 @@ async function compareBatch(client: Client, job: JobState, state: BatchState): P
     await compareRules(client, job, state, view.fillDeadline);
     if (hasHolds(spec)) await compareHoldsAndBarring(client, job, state, view.revealedAt);
     if (view.firstClaimedAt === 0) expect(state.stepPrice, what).to.equal(undefined);
-    else expect(state.stepPrice, what).to.equal(await getStepPriceAt(client, { spec, postedAt: 0, time: 1 }));
+    else expect(state.stepPrice, what).to.equal(await readContract(client, "market", "stepPriceAt", [spec, 0, 1]));
   }
   for (let slot = 0; slot < state.slots; slot++) {
     const seen = await getAssignment(client, { jobId, batch, slot });
@@ -125,7 +123,7 @@ async function compareBatch(client: Client, job: JobState, state: BatchState): P
     if (status !== "revealed" && status !== "paid") continue;
     expect(told?.resultRoot, `${what}, slot ${slot}`).to.equal(seen.commitmentOrRoot);
     if (status === "revealed")
-      expect(told?.contests).to.equal(Number(await getContests(client, { jobId, batch, slot })));
+      expect(told?.contests).to.equal(Number(await readContract(client, "market", "contests", [jobId, batch, slot])));
   }
 }
 
@@ -138,7 +136,8 @@ async function compareHoldsAndBarring(client: Client, job: JobState, state: Batc
   const end = windowEndOf(spec, await getChainParameters(client), state, { revealedAt, onHold });
   expect(end, `the window of batch ${batch}`).to.equal(await getWindowEnd(client, { spec, batch }));
   for (const { owner } of state.assignments) {
-    expect(isBarred(state, owner), `${owner} is barred`).to.equal(await getBarred(client, { jobId, batch, owner }));
+    const barred = await readContract(client, "market", "barred", [jobId, batch, owner]);
+    expect(isBarred(state, owner), `${owner} is barred`).to.equal(barred);
   }
 }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Address, Deployment } from "@conun/contracts";
-import { getAccount, restore, toUnits } from "@conun/sdk";
+import { getAccount, toUnits, writeContract } from "@conun/sdk";
 import { expect } from "chai";
 import { JsonRpcProvider } from "ethers";
 import { type NextStep, nextOverturnStep, nextStep } from "../../scripts/contracts/resolver.ts";
@@ -63,7 +63,7 @@ describe("contracts:resolver, for a resolver that has refuted a right result", f
     expect(await said(nextOverturnStep(provider, deployment, resolver, [1n]))).to.include("has to be disabled first");
     await disable();
     expect(await decide("overturn", "1")).to.match(/^0 carried out by 0x/);
-    await restore(client, { quarantineId: 1n });
+    await writeContract(client, "market", "restore", [1n], {});
     expect((await staked()) - slashed).to.equal(toUnits(BOND));
     expect(await said(nextOverturnStep(provider, deployment, resolver, [1n]))).to.include("has carried it out");
 

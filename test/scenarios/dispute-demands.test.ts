@@ -163,7 +163,7 @@ describeDisputes("withheld results", (stage) => {
     const { market, requester } = stage();
     const { worker, seat, said } = await withheld(false);
     const { job, batch, slot } = seat;
-    const asking = job.demand({ batch, slot, position: 1n });
+    const asking = job.requestData({ batch, slot, position: 1n });
     const demands = async (count: number) => {
       const all = (await first(seat)).filter((event) => event.name === "ChunkDemanded");
       return all.length === count && all[count - 1];
@@ -172,7 +172,7 @@ describeDisputes("withheld results", (stage) => {
     await answerDemand(worker.client, { asked, spec: job.spec, answer: shown(said, asked) });
     const output = said.stories[1]?.result.output;
     expect(await asking).to.deep.equal({ kind: "chunk", length: output?.length, data: output });
-    const silent = job.demand({ batch, slot, kind: "input", position: 2n });
+    const silent = job.requestData({ batch, slot, kind: "input", position: 2n });
     await until("it asks again", () => demands(2));
     await travel(market, CLOCKS.answerFloor + 60);
     expect(await silent).to.deep.equal({ kind: "refuted" });

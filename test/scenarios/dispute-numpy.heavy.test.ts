@@ -37,7 +37,9 @@ describeScenarios(
       const [revealed] = await eventsOf(job, "ResultRevealed");
       const seat = { job, batch: 0n, slot: 0, turn: Number(revealed?.turn) };
       const game = await accuseByHand(market, await stranger(market), seat, 0);
-      const asked = Array.from({ length: REQUESTS }, (_, n) => job.demand({ ...seat, kind: "code", index: 1000 * n }));
+      const asked = Array.from({ length: REQUESTS }, (_, n) =>
+        job.requestData({ ...seat, kind: "code", index: 1000 * n }),
+      );
       const [answers] = await Promise.all([Promise.all(asked), game.attack(aiming(1_000_000))]);
       for (const answer of answers) expect(answer).to.have.property("data").with.length(CHUNK_BYTES);
       const { winner, ending } = await endOf(requester.client, game.id);

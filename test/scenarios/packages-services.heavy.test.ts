@@ -6,15 +6,13 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { TEST_DEV } from "../lib/dev-network.ts";
 import { installedPackages } from "../lib/installed-packages.ts";
 
-/** Runs a storage service by the name that releases had for it, or says why not. */
 const SERVICE = `
-import { createStorageService, httpStorage } from "@conun/sdk/storage";
+import { httpStorage } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
 
 const service = createStorageService({ dataDir: null });
-await service.start().then(
-  async () => console.log((await httpStorage({ url: service.url }).put(new Uint8Array(3))).size),
-  (error) => console.log(error.hint),
-);
+await service.start();
+console.log((await httpStorage({ url: service.url }).put(new Uint8Array(3))).size);
 await service.stop();
 `;
 
@@ -48,13 +46,11 @@ describe("the demo, the wheel and the storage service of installed packages", fu
     expect(await command("venv/bin/python squares.py", env)).to.equal("[9, 16]\n");
   });
 
-  it("the SDK runs a storage service where its package is, and alone it brings no libp2p", async () => {
+  it("a program runs a storage service, and the SDK alone brings no libp2p", async () => {
     write("service.mjs", SERVICE);
     expect(await command("node service.mjs", onOurNode())).to.equal("3\n");
 
-    write("../dapp/service.mjs", SERVICE);
     const installed = (name: string): boolean => existsSync(inHome("dapp/node_modules", name));
     expect(["@conun/sdk", "libp2p", "@helia/bitswap"].filter(installed)).to.deep.equal(["@conun/sdk"]);
-    expect(await command("node ../dapp/service.mjs")).to.equal("Install @conun/storage-node beside @conun/sdk.\n");
   });
 });

@@ -26,8 +26,7 @@ const TYPES = `
 import { deploymentOf } from "@conun/contracts";
 import { deployWith } from "@conun/contracts/deploy";
 import { type Hex, jobIdOf } from "@conun/sdk";
-import { createStorageService } from "@conun/sdk/storage";
-import { HeliaStorage } from "@conun/storage-node";
+import { createStorageService, HeliaStorage } from "@conun/storage-node";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 

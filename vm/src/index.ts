@@ -1,4 +1,3 @@
-export * from "./deprecated.ts";
 export { FormatError, VmError } from "./errors.ts";
 export {
   type AssignmentId,
@@ -88,7 +87,6 @@ export {
   type TraceableProgram,
 } from "./pin.ts";
 export { HostFailure, type HostFailureCode } from "./run/failure.ts";
-export type { Forms } from "./run/forms.ts";
 export {
   type CompiledProgram,
   compileProgram,

@@ -7,7 +7,7 @@ import { nativePatch } from "./instrument/native.ts";
 import { type Origins, OriginsRecorder } from "./instrument/origins.ts";
 import type { Image } from "./machine/image.ts";
 import { lower } from "./machine/lower/lower.ts";
-import type { Forms, SharedCode, SharedData } from "./run/forms.ts";
+import type { SharedCode, SharedData } from "./run/forms.ts";
 import type { CompiledProgram } from "./run/runner.ts";
 import { link, type Program, rewire } from "./shim/link.ts";
 import type { SuspendOptions } from "./suspend/rewrite.ts";
@@ -43,8 +43,6 @@ export interface PinnedProgram {
   readonly id: ProgramId;
   /** What is known of the program it was made from. */
   readonly info: ProgramInfo;
-  /** @deprecated Always undefined. */
-  readonly forms?: Forms | undefined;
   /** Set by a `CodeCache`. Running such a program does not need `module`, which is put together when it is first read. */
   readonly shared?: SharedProgram | undefined;
 }

@@ -6,7 +6,7 @@ export interface TermsParameters {
   readonly providerFee: number;
   readonly expiryFloor: number;
   readonly expiryRate: number;
-  /** @deprecated Has no effect; contracts ask for a value up to 1,000,000. */
+  /** Has no effect, but the contracts ask for a value up to 1,000,000. */
   readonly lonelyShare: number;
 }
 

@@ -14,7 +14,6 @@ export type {
   Segment,
   Side,
 } from "../protocol/dispute.ts";
-export type * from "./actions/aliases.ts";
 export {
   type GetBondsReturn,
   getBonds,

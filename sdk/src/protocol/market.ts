@@ -74,7 +74,7 @@ export interface Terms {
   readonly providerFee: number;
   readonly expiryFloor: bigint;
   readonly expiryRate: number;
-  /** @deprecated Has no effect: where too few results come nothing is shown, and nothing paid. */
+  /** The contracts store this value, but it has no effect. */
   readonly lonelyShare: number;
 }
 

@@ -585,11 +585,6 @@ export class Job {
     return requestOutputs(this.#client, await this.state(options), this.#data.storages(), options);
   }
 
-  /** @deprecated Use {@link requestData}. */
-  demand(options: ChunkOptions): Promise<RequestedData> {
-    return this.requestData(options);
-  }
-
   /** The bill as it stands. */
   async receipt(options: { signal?: AbortSignal | undefined } = {}): Promise<JobReceipt> {
     return receiptOf(this.#client, await this.state(options));

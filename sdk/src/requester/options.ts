@@ -100,12 +100,6 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   readonly stream?: StreamLink | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
-  /** @deprecated Never called: no separate trial is posted. Use the `queued` event of `runJob`. */
-  readonly onTrialQueued?: ((reason: string | undefined) => void) | undefined;
-  /** @deprecated Never called: no separate trial is posted. Use the `waiting` event of `runJob`. */
-  readonly onTrial?:
-    | ((trial: { readonly jobId: JobId; readonly tasks: number; readonly waiting?: string }) => void)
-    | undefined;
   /**
    * Who judges results: `votes` of replicas, `proofs` in the network's own game, or a resolver by its address. With
    * proofs one worker a batch is enough, as long as somebody recomputes it: whoever finds a wrong result is paid for it.

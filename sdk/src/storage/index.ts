@@ -22,7 +22,6 @@ export {
 } from "./codec/outputs-bundle.ts";
 export { isStorageErrorCode, StorageError, type StorageErrorCode, storageErrors } from "./errors.ts";
 export { type FirstOfOptions, firstOf } from "./first-of.ts";
-export { buildHint, type Hint, parseHint } from "./hint.ts";
 export { fetchGroup, type ServiceGroup } from "./http/group.ts";
 export * from "./http/http-storage.ts";
 export { fetchReceipt, findKept, type WantedReceipt } from "./http/keeper.ts";
@@ -40,7 +39,6 @@ export { type InputsReader, type OpenInputsOptions, openInputs, type StoredTask 
 export * from "./read/objects.ts";
 export { type AssignmentLookup, type AssignmentRef, chainLookup, type HeldAssignment } from "./service/assignments.ts";
 export type { GroupMember, GroupOptions, GroupStatus } from "./service/group.ts";
-export { createStorageService, HeliaStorage } from "./service/stand-ins.ts";
 export type {
   HeliaStorageOptions,
   NodeStatus,

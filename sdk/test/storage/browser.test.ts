@@ -7,7 +7,6 @@ const ROOT = resolve(import.meta.dirname, "../../src/storage");
 const ENTRIES = [
   "http/http-storage.ts",
   "kubo-storage.ts",
-  "hint.ts",
   "errors.ts",
   "storage.ts",
   "publish/inputs.ts",

@@ -308,7 +308,7 @@ export class Pool {
   }
 
   /** Keeps a program ready to run that the caller has pinned itself. */
-  add(program: Pick<PinnedProgram, "id" | "module" | "forms" | "shared">): void {
+  add(program: Pick<PinnedProgram, "id" | "module" | "shared">): void {
     const { id, shared } = program;
     this.#makeRoom(shared ? shared.code.first.length + shared.data.length : program.module.length);
     this.#pinned.set(id, program);

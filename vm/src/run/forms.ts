@@ -5,12 +5,6 @@ import { written } from "../wasm/writer.ts";
 import { speculate } from "./speculate.ts";
 import { steady } from "./steady.ts";
 
-/** @deprecated Pinned programs no longer have these, and compiling ignores them. */
-export interface Forms {
-  readonly exact: Uint8Array;
-  readonly speculative: Uint8Array | undefined;
-}
-
 /** What engines compile: a form that does exactly what the pinned module does, and perhaps one that speculates. */
 export interface WholeForms {
   readonly exact: Uint8Array;

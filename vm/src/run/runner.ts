@@ -6,7 +6,7 @@ import { EXPORTS, HOST_MODULE } from "../shim/host.ts";
 import { Status, TrapReason } from "../trap.ts";
 import type { ResultKind } from "../trees/results.ts";
 import { HostFailure } from "./failure.ts";
-import { type Forms, formsOf, type WholeForms } from "./forms.ts";
+import { formsOf, type WholeForms } from "./forms.ts";
 import { Host } from "./host.ts";
 import { cpuStopwatch } from "./stopwatch.ts";
 
@@ -53,7 +53,7 @@ const LARGE_BYTES = 64 * 2 ** 20;
  * @param id What `pin` gave for it, if known; else it is computed.
  * @throws VmError `not-pinned` if the bytes are no pinned module.
  */
-export function compileProgram(pinned: Uint8Array, id?: ProgramId, _forms?: Forms): CompiledProgram {
+export function compileProgram(pinned: Uint8Array, id?: ProgramId): CompiledProgram {
   return compileForms(pinned, formsOf(pinned), id);
 }
 
@@ -78,11 +78,7 @@ export function compileForms(pinned: Uint8Array, { exact, speculative }: WholeFo
 }
 
 /** As {@link compileProgram}, without blocking. */
-export async function compileProgramAsync(
-  pinned: Uint8Array,
-  id?: ProgramId,
-  _forms?: Forms,
-): Promise<CompiledProgram> {
+export async function compileProgramAsync(pinned: Uint8Array, id?: ProgramId): Promise<CompiledProgram> {
   try {
     const { exact, speculative } = formsOf(pinned);
     const module = checked(await engine.compile(exact));

@@ -5,8 +5,8 @@ import {
   proveStep,
   type Registers,
   readStepProof,
+  type StepProof,
   stepProofRoots,
-  type Tape,
 } from "@conun/vm";
 import { expect } from "chai";
 import type { Image } from "../../src/machine/image.ts";
@@ -47,7 +47,7 @@ export function fromVector(
 }
 
 /** A machine that has nothing but the leaves of a tape: all else is poison. */
-export function onlyWith(image: Image, { registers, leaves }: Tape): Machine {
+export function onlyWith(image: Image, { registers, leaves }: StepProof): Machine {
   const region = (name: RegionName): RegionSnapshot => {
     const own = leaves.filter((leaf) => leaf.region === name);
     const touched = own.map(({ position }) => Math.floor((32 * position) / PAGE));
@@ -92,7 +92,7 @@ function leafOf(machine: Machine, region: RegionName, position: number): Uint8Ar
 }
 
 /** What a step makes of the leaves of its tape and of nothing else. */
-export function stepOnTape(image: Image, tape: Tape): { registers: Registers; memoryRoot: Uint8Array } {
+export function stepOnTape(image: Image, tape: StepProof): { registers: Registers; memoryRoot: Uint8Array } {
   if (tape.program === undefined || tape.memoryRoot !== undefined) {
     const machine = onlyWith(image, tape);
     machine.step();

@@ -1,6 +1,6 @@
 import { type Address, type Client, getJobSpec, type JobId, sameAddress } from "@conun/sdk";
 import { readRunRecord } from "@conun/sdk/internal/node";
-import { fetchJobManifest, parseHint } from "@conun/sdk/storage";
+import { fetchJobManifest, parseManifestUri } from "@conun/sdk/storage";
 import type { Config } from "../config/schema.ts";
 import type { StorageClients } from "../runtime/storage.ts";
 import type { JobView } from "../strategy/view.ts";
@@ -21,7 +21,7 @@ export async function runOwnerOf(
   { hint, spec }: JobView,
   { client, config, storages, timeoutMs, signal }: Sources,
 ): Promise<string | null> {
-  const { providers } = parseHint(hint);
+  const { providers } = parseManifestUri(hint);
   const options = { providers, timeout: timeoutMs, signal };
   const { description } = await fetchJobManifest(hint, spec.manifestDigest, storages.reader(providers), options);
   // Anybody can write a description, so it only says which record to read.

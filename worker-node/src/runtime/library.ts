@@ -9,7 +9,7 @@ import {
   type InputsReader,
   type JobManifest,
   openInputs,
-  parseHint,
+  parseManifestUri,
   type Storage,
   StorageError,
 } from "@conun/sdk/storage";
@@ -121,7 +121,7 @@ export class JobLibrary {
    */
   async parts({ id, spec, hint }: MaterialJob, signal: AbortSignal): Promise<Parts> {
     const { blocks, sharing, storages, jobData, log, timeoutMs: timeout } = this.#parts;
-    const { providers } = await attempt("manifest-unavailable", signal, async () => parseHint(hint));
+    const { providers } = await attempt("manifest-unavailable", signal, async () => parseManifestUri(hint));
     const plain = storages.reader(providers);
     const keeping = (from: Storage): Storage => (isProvable(spec) ? jobData.keeping(id, from) : from);
     const storage = keeping(plain);

@@ -1,7 +1,7 @@
 import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
 import { fetchRoom } from "@conun/sdk/internal/pools";
 import {
-  buildHint,
+  buildManifestUri,
   contentCid,
   fetchGroup,
   fetchReceipt,
@@ -127,7 +127,10 @@ export class StorageClients {
       const message = storages.length === 0 ? "The job's manifest URI names no HTTP storage that takes outputs." : why;
       throw workerError("OUTPUT_NOT_STORED", message, { cause: failures[0] });
     }
-    return buildHint({ cid: first.cid, providers: stored.flatMap(({ providers }) => providers).slice(0, MAX_NAMED) });
+    return buildManifestUri({
+      cid: first.cid,
+      providers: stored.flatMap(({ providers }) => providers).slice(0, MAX_NAMED),
+    });
   }
 
   /**
@@ -143,7 +146,7 @@ export class StorageClients {
     });
     const providers = (await Promise.all(found)).flat().slice(0, MAX_NAMED);
     if (providers.length === 0) throw workerError("OUTPUT_NOT_STORED", "No HTTP storage takes the job's outputs.");
-    return buildHint({ cid: await contentCid(content), providers });
+    return buildManifestUri({ cid: await contentCid(content), providers });
   }
 
   /**
@@ -270,7 +273,7 @@ export class StorageClients {
 
 /** A hint for content that names the HTTP places, whatever they would say. */
 export async function unaskedHint(content: Uint8Array, places: readonly string[]): Promise<string> {
-  return buildHint({ cid: await contentCid(content), providers: places.filter(isHttp).slice(0, MAX_NAMED) });
+  return buildManifestUri({ cid: await contentCid(content), providers: places.filter(isHttp).slice(0, MAX_NAMED) });
 }
 
 /** Asks once a minute; a question that failed is asked again at once. */

@@ -4,9 +4,9 @@ import {
   distrustLogs,
   getAssignment,
   getBatch,
-  getContests,
   getJobSpec,
   type JobId,
+  readContract,
   requireLogs,
   silenceOf,
 } from "@conun/sdk";
@@ -210,7 +210,8 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
     const at = { jobId: job as JobId, batch, slot, block, signal };
     const seen = await getAssignment(client, at);
     if (seen.status === "committed") return { ...seen, committed: (await getBatch(client, at)).committed };
-    return seen.status === "revealed" ? { ...seen, contests: Number(await getContests(client, at)) } : seen;
+    if (seen.status !== "revealed") return seen;
+    return { ...seen, contests: Number(await readContract(client, "market", "contests", [job, batch, slot], at)) };
   }
 
   async #mend(one: Watched, differs: string): Promise<void> {

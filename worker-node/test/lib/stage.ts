@@ -25,7 +25,7 @@ import {
   ZERO_HASH,
 } from "@conun/sdk";
 import {
-  buildHint,
+  buildManifestUri,
   httpStorage,
   jobManifest,
   publishInputs,
@@ -213,7 +213,7 @@ export class Stage {
       extension: ZERO_HASH,
       ...changes,
     };
-    const hint = buildHint({ cid: manifest.cid, providers: [storage.url] });
+    const hint = buildManifestUri({ cid: manifest.cid, providers: [storage.url] });
     const { jobId } = await post(requester, { spec, hint });
     return { jobId, spec };
   }

@@ -4,7 +4,6 @@ import * as batches from "./market/batches.ts";
 import * as delivery from "./market/delivery.ts";
 import { getJobSpec } from "./market/getJobSpec.ts";
 import * as jobs from "./market/jobs.ts";
-import * as released from "./market/released.ts";
 import * as rules from "./market/rules.ts";
 import * as work from "./market/work.ts";
 import { type Bound, bindActions } from "./roles.ts";
@@ -13,7 +12,6 @@ type Actions = typeof accounts &
   typeof batches &
   typeof delivery &
   typeof jobs &
-  typeof released &
   typeof rules &
   typeof work & {
     getJobSpec: typeof getJobSpec;
@@ -26,7 +24,6 @@ export function marketActions(client: Client): Bound<Actions> {
     ...batches,
     ...delivery,
     ...jobs,
-    ...released,
     ...rules,
     ...work,
     getJobSpec,

@@ -1,7 +1,7 @@
 import { requireEvent } from "../../client/actions/event.ts";
 import type { Client } from "../../client/client.ts";
 import { readContract } from "../../client/read.ts";
-import type { AssignmentRef, DemandState } from "../../protocol/dispute.ts";
+import type { DemandState } from "../../protocol/dispute.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 import { resolverAt } from "../events.ts";
 import { paymentWithRoom } from "./bonds.ts";
@@ -164,7 +164,3 @@ export function getDemandStatus(
 ): Promise<GetDemandStatusReturn> {
   return readContract(client, resolverAt(parameters.resolver), "demandStatus", parameters, parameters);
 }
-
-/** @deprecated Use `readContract` with `demandPlaces`. */
-export const getDemandPlaces = (client: Client, parameters: ResolverRead & AssignmentRef): Promise<readonly number[]> =>
-  readContract(client, resolverAt(parameters.resolver), "demandPlaces", parameters, parameters);

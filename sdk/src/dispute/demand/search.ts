@@ -177,9 +177,6 @@ async function demandsOf(
   return { asked, shown };
 }
 
-/** @deprecated Use `refundDataRequests`. */
-export const takeBackDemands: typeof refundDataRequests = refundDataRequests;
-
 /** Paths of a result's tree that openings in games about it have shown, whoever played them. */
 export async function openedPaths(
   client: Client,

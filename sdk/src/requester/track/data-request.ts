@@ -40,9 +40,6 @@ export type RequestedData =
   /** Its resolver is disabled: nobody has to show anything any more, and what was paid came back. */
   | { readonly kind: "void" };
 
-/** @deprecated Use `RequestedData`. */
-export type Demanded = RequestedData;
-
 /**
  * Has the holder of a revealed result show a chunk, and waits for it. What was requested before, by anybody, is not paid
  * for again: its answer is read, or waited for.

@@ -1,4 +1,4 @@
-import { type Address, getRecord } from "@conun/sdk";
+import { type Address, readContract } from "@conun/sdk";
 import { ask } from "../../../node/ask.ts";
 import type { Ledger } from "./ledger.ts";
 
@@ -21,7 +21,7 @@ export async function recordDifferences(url: string, block: string, { client, ma
     const told = data.records.find(({ id }) => id === owner);
     const counted = told?.fees.filter((_, age) => told.month - age > now - 3) ?? [];
     const subgraph = counted.reduce((sum, fees) => sum + BigInt(fees), 0n);
-    const chain = await getRecord(client, { owner: owner as Address });
+    const chain = await readContract(client, "market", "record", [owner]);
     return subgraph === chain ? [] : [`records ${owner}: fees: subgraph ${subgraph}, chain ${chain}`];
   });
   return (await Promise.all(lines)).flat();

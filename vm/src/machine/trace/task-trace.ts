@@ -111,11 +111,6 @@ export class TaskTrace {
     return this.at(step, proveStep, options);
   }
 
-  /** @deprecated Use `stepProofAt`. */
-  tapeAt(step: number, options: Cancellable = {}): Promise<Uint8Array> {
-    return this.stepProofAt(step, options);
-  }
-
   /** What a function sees of the machine after so many steps. It may let it go on, but not keep it. */
   at<T>(step: number, see: (machine: AnyMachine) => T, { signal }: Cancellable = {}): Promise<T> {
     check(step);

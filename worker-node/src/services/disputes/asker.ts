@@ -1,4 +1,4 @@
-import { describeError, getWindowEnd, type Hex, type JobSpec, searchWithheld, takeBackDemands } from "@conun/sdk";
+import { describeError, getWindowEnd, type Hex, type JobSpec, refundDataRequests, searchWithheld } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
@@ -69,7 +69,7 @@ export class Asker extends Component<
   async #takeBack(look: Look, spec: JobSpec): Promise<void> {
     const { account, client, log, signal } = this.parts;
     const options = { isVoid: account.isDisabled(spec), fromBlock: this.#postedIn(look), signal };
-    const demands = await takeBackDemands(client, { ...refOf(look), spec }, options);
+    const demands = await refundDataRequests(client, { ...refOf(look), spec }, options);
     if (demands > 0) log.info({ ...factsOf(look), demands }, "reclaimed the payment for unanswered data requests");
     this.#over.add(look.assignment);
   }
