@@ -1,7 +1,8 @@
 // What a list costs beside transfers of CON, and how long the longest one takes, with a message in each row.
 // `bench pay-lists ROWS` takes another number than 100,000.
 import { CON, transfer } from "@conun/sdk";
-import { getPayCode, getPayToken, type ListPayment, readPayTable } from "@conun/sdk/pay";
+import type { ListPayment } from "@conun/sdk/internal/pay";
+import { getPayCode, getPayToken, readPayTable } from "@conun/sdk/pay";
 import { openListStage, paymentsTo, somebody } from "../test/lib/pay-lists.ts";
 import { round } from "./lib/figures.ts";
 import type { Bench, Row } from "./lib/report.ts";

@@ -1,7 +1,7 @@
 import { copyFile } from "node:fs/promises";
 import { library } from "../scripts/lib/tsup.ts";
 
-const entries = { index: "src/index.ts", internal: "src/internal.ts", "fast-curve": "src/fast-curve.ts" };
+const entries = { internal: "src/internal.ts", "fast-curve": "src/fast-curve.ts" };
 
 export default library(entries, {}, async () => {
   // The web app lies beside the code that serves it.

@@ -1,7 +1,6 @@
 import { library } from "../scripts/lib/tsup.ts";
 
 export default library({
-  index: "src/index.ts",
   internal: "src/internal.ts",
   "storage-main": "src/member/storage-main.ts",
 });

@@ -2,7 +2,7 @@
 // (--network NAME | --rpc URL) [--deployment FILE] [--parameters FILE]`. The exit code is 0 if everything matches, 1 if
 // there are differences (printed one per line), and 2 if the check could not run.
 import { parseArgs } from "node:util";
-import { withRoles } from "@conun/contracts/deploy";
+import { withRoles } from "@conun/contracts/internal/deploy";
 import { BrowserProvider, type JsonRpcApiProvider, JsonRpcProvider } from "ethers";
 import { checkDeployment } from "./contracts/check.ts";
 import { describeDifference } from "./contracts/differences.ts";

@@ -4,8 +4,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
-import { ECONOMY_KEYS, parseDeployment, VAULT_NAMES } from "@conun/contracts";
-import { ALLOCATIONS, economyModule, FOUNDATION_CON, SALE_CON } from "@conun/contracts/deploy";
+import { ECONOMY_KEYS, parseDeployment, VAULT_NAMES } from "@conun/contracts/internal";
+import { ALLOCATIONS, economyModule, FOUNDATION_CON, SALE_CON } from "@conun/contracts/internal/deploy";
 import json5 from "json5";
 import { readDeployment } from "./contracts/files.ts";
 import { chainOf, deployedUnder, ignite, publish } from "./contracts/ignite.ts";

@@ -4,7 +4,7 @@
 // none is left, and 2 if the next step could not be determined.
 import { parseArgs } from "node:util";
 import { type Address, conunGovernorAbi } from "@conun/contracts";
-import { handoverDecision } from "@conun/contracts/deploy";
+import { handoverDecision } from "@conun/contracts/internal/deploy";
 import { getAddress, isAddress, isError } from "ethers";
 import { reader } from "./contracts/differences.ts";
 import { nextStepOf } from "./contracts/resolver.ts";

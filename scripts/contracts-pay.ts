@@ -1,8 +1,8 @@
 // Adds the payment contracts to a deployment of the market, and reports which x402 contracts the chain lacks: `pnpm
 // contracts:pay --network NAME [--deployment FILE] [--id ID] [--out FILE]`.
 import { parseArgs } from "node:util";
-import { parseDeployment } from "@conun/contracts";
-import { payModule } from "@conun/contracts/deploy";
+import { parseDeployment } from "@conun/contracts/internal";
+import { payModule } from "@conun/contracts/internal/deploy";
 import { lackOfX402 } from "./contracts/check-pay.ts";
 import { readDeployment } from "./contracts/files.ts";
 import { askChain, chainOf, deployedUnder, ignite, publish } from "./contracts/ignite.ts";

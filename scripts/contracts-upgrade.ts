@@ -5,15 +5,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
-import {
-  type Deployment,
-  decodeUpgrade,
-  encodeUpgrade,
-  jobMarketAbi,
-  upgradeCalls,
-  withUpgrades,
-} from "@conun/contracts";
-import { deployUpgrade, isUpToDate, upgradeDecision, upgradeFault } from "@conun/contracts/deploy";
+import { type Deployment, jobMarketAbi } from "@conun/contracts";
+import { decodeUpgrade, encodeUpgrade, upgradeCalls, withUpgrades } from "@conun/contracts/internal";
+import { deployUpgrade, isUpToDate, upgradeDecision, upgradeFault } from "@conun/contracts/internal/deploy";
 import type { BrowserProvider } from "ethers";
 import { reader } from "./contracts/differences.ts";
 import { publish } from "./contracts/ignite.ts";

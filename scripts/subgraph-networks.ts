@@ -1,7 +1,7 @@
 // Writes subgraph/networks.json from the published deployments and from deployment files:
 // `pnpm subgraph:networks [FILE ...]`.
 import { writeFileSync } from "node:fs";
-import { deployments } from "@conun/contracts";
+import { deployments } from "@conun/contracts/internal";
 import { networksOf } from "../subgraph/node/networks.ts";
 import { readDeployment } from "./contracts/files.ts";
 import { main } from "./lib/main.ts";

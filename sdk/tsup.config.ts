@@ -2,6 +2,10 @@ import { library } from "../scripts/lib/tsup.ts";
 
 export default library({
   index: "src/index.ts",
+  "internal/storage": "src/internal/storage.ts",
+  "internal/scripts": "src/internal/scripts.ts",
+  "internal/pay": "src/internal/pay.ts",
+  "internal/economy": "src/internal/economy.ts",
   "dispute/index": "src/dispute/index.ts",
   "economy/index": "src/economy/index.ts",
   "history/index": "src/history/index.ts",
@@ -14,13 +18,11 @@ export default library({
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",
-  "pay/parts": "src/pay/parts.ts",
   "private/index": "src/private/index.ts",
   "protocol/index": "src/protocol/index.ts",
   "runtimes/index": "src/runtimes/index.ts",
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",
-  "storage/parts": "src/storage/service/parts.ts",
   "tables/index": "src/tables/index.ts",
   "testing/index": "src/testing/index.ts",
 });

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createProgram as createConun } from "@conun/cli";
+import { createProgram as createConun } from "@conun/cli/internal";
 import { expect } from "chai";
 import { GATEWAY_PORT } from "../cli/src/commands/pay/defaults.ts";
 import { at } from "../scripts/lib/workspace.ts";

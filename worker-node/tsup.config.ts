@@ -3,7 +3,6 @@ import { library } from "../scripts/lib/tsup.ts";
 
 export default library(
   {
-    index: "src/index.ts",
     cli: "src/cli/index.ts",
     internal: "src/internal.ts",
     launch: "src/launch/index.ts",

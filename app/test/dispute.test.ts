@@ -1,5 +1,5 @@
 import { midpointSteps } from "@conun/sdk/dispute";
-import type { Dispute } from "@conun/sdk/history";
+import type { Dispute } from "@conun/sdk/internal";
 import { ROUND_PARTS } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { ALL_STEPS, outcomeOf, roundsOf } from "../src/core/dispute.ts";

@@ -1,5 +1,5 @@
-import type { CONTRACT_KEYS, ECONOMY_KEYS } from "@conun/contracts";
-import * as contracts from "@conun/contracts";
+import type { CONTRACT_KEYS, ECONOMY_KEYS } from "@conun/contracts/internal";
+import * as contracts from "@conun/contracts/internal";
 import type { Happening } from "@conun/sdk/history";
 import { expect } from "chai";
 import { CHOICES, STRUCTS } from "../../sdk/src/history/subgraph/parameters.ts";

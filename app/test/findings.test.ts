@@ -1,4 +1,4 @@
-import type { Batch } from "@conun/sdk/history";
+import type { Batch } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { caveatsOf } from "../src/core/caveats.ts";
 import {

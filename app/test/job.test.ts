@@ -1,4 +1,5 @@
-import type { Attempt, Batch, JobView } from "@conun/sdk/history";
+import type { JobView } from "@conun/sdk/history";
+import type { Attempt, Batch } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { cellOf, countTasks, freeOf, helpersOf, situationOf, statesOf } from "../src/core/job.ts";
 import { readyOf } from "../src/core/ready.ts";

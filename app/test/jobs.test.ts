@@ -1,4 +1,4 @@
-import type { JobRow } from "@conun/sdk/history";
+import type { JobRow } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { fewCells, isListed, withJobs } from "../src/core/jobs.ts";
 import { JobsFeed, type JobsSource } from "../src/data/jobs-feed.ts";

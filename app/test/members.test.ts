@@ -1,4 +1,4 @@
-import type { MemberStatus } from "@conun/sdk/members";
+import type { MemberStatus } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { heightOf, type Spot, spotsOf } from "../src/core/members/places.ts";
 import { isOutOfReach, stateOf } from "../src/core/members/state.ts";

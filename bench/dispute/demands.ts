@@ -1,17 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import {
-  inputRegion,
-  inputRoot,
-  lower,
-  outputRoot,
-  pin,
-  type ResultLeaf,
-  resultTree,
-  taskPath,
-  tasksRoot,
-  toHex,
-} from "@conun/vm";
+import { inputRegion, inputRoot, lower, outputRoot, pin, type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { taskPath, tasksRoot } from "@conun/vm/internal";
 import { concat, getBytes } from "ethers";
 import { type Answer, answerCode, answerInput, answerOutput } from "../../sdk/src/dispute/demand/demand.ts";
 import { KERNEL, prepare } from "./play.ts";

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { inputRegion, inputRoot, lower, outputRoot, pin, resultTree, tasksRoot, toHex } from "@conun/vm";
+import { inputRegion, inputRoot, lower, outputRoot, pin, resultTree, toHex } from "@conun/vm";
+import { tasksRoot } from "@conun/vm/internal";
 import { ZeroHash } from "ethers";
 import { CON, endow } from "../../test/contracts/lib/stage.ts";
 import { PARTS, rootOf, siblingsOf } from "./picks.ts";

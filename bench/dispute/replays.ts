@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { inputRegion, pin } from "@conun/vm";
-import { type TracedTask, TracePool } from "@conun/vm/pool";
+import { type TracedTask, TracePool } from "@conun/vm/internal/pool";
 import type { RowGroup } from "./rows.ts";
 
 /** The task is stopped at its limit. */

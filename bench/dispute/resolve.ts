@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { type Image, inputRegion, lower, pin, TaskTrace } from "@conun/vm";
+import { type Image, inputRegion, lower, pin } from "@conun/vm";
+import { TaskTrace } from "@conun/vm/internal";
 import { liar, Opponent } from "../../sdk/test/dispute/lib/opponents.ts";
 import { GameStage, sourceOf } from "../../sdk/test/dispute/lib/stage.ts";
 import type { Row } from "../lib/report.ts";

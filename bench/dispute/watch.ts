@@ -1,16 +1,8 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  type AllotmentId,
-  type AssignmentState,
-  batchRange,
-  type Hex,
-  type JobSpec,
-  NOBODY,
-  type ResultRoot,
-  ZERO_HASH,
-} from "@conun/sdk";
+import { type AllotmentId, batchRange, type Hex, type JobSpec, NOBODY, type ResultRoot, ZERO_HASH } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { untouched } from "@conun/sdk/protocol";
 import { buildManifestUri, httpStorage, publishInputs, publishJobManifest, publishProgram } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { compileProgram, outputRoot, type ProgramId, pin, programId, Runner, type TaskLimits } from "@conun/vm";
-import type { ExecutedTask, LoadedProgram, RunOptions } from "@conun/vm/pool";
+import type { ExecutedTask, LoadedProgram, RunOptions } from "@conun/vm/internal/pool";
 import type { SeatPool } from "../../worker-node/src/fleet/seat-tasks.ts";
 
 /** Results by program, for all seats of this process: each is computed truly, once. */

@@ -1,9 +1,10 @@
 // One run of a `RealJob`, which is given as JSON: real command, workers, contracts and storage on the virtual clock.
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type AssignmentState, con, createClient } from "@conun/sdk";
+import { con, createClient } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { createPool } from "@conun/vm/pool";
-import { createWorker, type WorkerModules } from "@conun/worker-node";
+import { createWorker, type WorkerModules } from "@conun/worker-node/internal";
 import type { Wallet } from "ethers";
 import { run } from "../../cli/src/run.ts";
 import { batchCount } from "../../sdk/src/protocol/spec.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createPool } from "@conun/vm/pool";
-import { createWorker, type Worker, type WorkerModules } from "@conun/worker-node";
+import { createWorker, type Worker, type WorkerModules } from "@conun/worker-node/internal";
 import type { Wallet } from "ethers";
 import type { Logger } from "pino";
 import { Forger, firstHalf } from "../../cli/src/local/forger.ts";

@@ -1,7 +1,8 @@
 // One run of a `LongScenario`, which is given as JSON. The command posts the job and ends; the relay does the rest.
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Conun, con, createClient, type LongRunState } from "@conun/sdk";
+import { Conun, con, createClient } from "@conun/sdk";
+import type { LongRunState } from "@conun/sdk/internal";
 import { run as runCommand } from "../../cli/src/run.ts";
 import { sum } from "../../sdk/src/protocol/amounts.ts";
 import { isHeld } from "../../sdk/src/protocol/attempts.ts";

@@ -1,6 +1,6 @@
 // Jobs beside a forger, with the product's planner and sampler but without workers. Every audit is answered by an honest owner,
 // and one forgery that is found corrects all of the forger's results.
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { MILLION } from "../../sdk/src/protocol/amounts.ts";
 import { untouched } from "../../sdk/src/protocol/batch.ts";
 import type { JobSpec } from "../../sdk/src/protocol/market.ts";

@@ -1,6 +1,7 @@
 // A program in sandbox processes on this machine.
 import { conunPaths } from "@conun/sdk/node";
-import { createPool, type ExecutedTask } from "@conun/vm/pool";
+import type { ExecutedTask } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 
 const LIMITS = { steps: 10n ** 12n, pages: 8192, outputBytes: 10 * 2 ** 20 };
 

@@ -1,7 +1,7 @@
 // What checkpoints cost: slower code all the time, and a hand-over through the market after each segment.
 import type { JobId } from "@conun/sdk";
 import { buildProgram, type Conun } from "@conun/sdk/node";
-import { resumable } from "@conun/vm";
+import { resumable } from "@conun/vm/internal";
 import { at } from "../../scripts/lib/workspace.ts";
 import { SEGMENT_SECONDS } from "../../sdk/src/requester/plan/lengths.ts";
 import { withDev } from "../lib/dev.ts";

@@ -1,6 +1,6 @@
 // CPU time of one task in a sandbox process on this machine.
 import { inputRegion } from "@conun/vm";
-import type { ExecutedTask } from "@conun/vm/pool";
+import type { ExecutedTask } from "@conun/vm/internal/pool";
 import { loadProgram } from "../lib/loaded.ts";
 import { processorSeconds } from "../lib/processes.ts";
 import type { BenchContext } from "../lib/report.ts";

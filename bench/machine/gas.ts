@@ -1,17 +1,7 @@
 import { setTimeout } from "node:timers/promises";
-import { artifactOf } from "@conun/contracts/deploy";
-import {
-  foldMemory,
-  type Image,
-  keccak,
-  Machine,
-  type ProvableMachine,
-  proveStep,
-  readStepProof,
-  registersWord,
-  stepProofRoots,
-  toHex,
-} from "@conun/vm";
+import { artifactOf } from "@conun/contracts/internal/deploy";
+import { type Image, Machine, type ProvableMachine, proveStep, readStepProof, stepProofRoots, toHex } from "@conun/vm";
+import { foldMemory, keccak, registersWord } from "@conun/vm/internal";
 import { Interface } from "ethers";
 import { type Anvil, startAnvil } from "../../test/lib/anvil.ts";
 import { MachineOp as Op } from "../../vm/src/machine/opcodes.ts";

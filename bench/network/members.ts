@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type MemberFolder, urlOf } from "@conun/network-node";
+import { type MemberFolder, urlOf } from "@conun/network-node/internal";
 import { found } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { request } from "../../test/lib/node.ts";

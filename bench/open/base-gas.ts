@@ -1,5 +1,5 @@
 // Plans a job for Base, and takes some of its batches through the real contracts with Base's parameters.
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { batchCount, expectedWindow, type JobSpec } from "@conun/sdk";
 import { reservedStake, stakeToReserve } from "@conun/sdk/internal";
 import { decodeExtension, encodeExtension, gasInCon, haulGas, windowSeconds } from "@conun/sdk/protocol";

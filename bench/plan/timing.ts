@@ -1,7 +1,9 @@
 import { availableParallelism } from "node:os";
-import type { CheckProgress, Job, NamedProgram, TaskResult } from "@conun/sdk";
+import type { Job, NamedProgram, TaskResult } from "@conun/sdk";
+import type { CheckProgress } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
-import { inputRegion, taskSeed } from "@conun/vm";
+import { inputRegion } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { loadProgram } from "../lib/loaded.ts";
 import type { BenchContext } from "../lib/report.ts";
 

@@ -1,6 +1,7 @@
 // A process that runs one program on request: as plain WebAssembly, or ("native") as a worker runs it.
 import { readFile } from "node:fs/promises";
-import { type CompiledProgram, compileProgram, inputRegion, linkUnmetered, pin, Runner } from "@conun/vm";
+import { type CompiledProgram, compileProgram, inputRegion, pin, Runner } from "@conun/vm";
+import { linkUnmetered } from "@conun/vm/internal";
 
 /** What one run took and gave. */
 export interface Sample {

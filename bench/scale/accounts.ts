@@ -1,7 +1,7 @@
 // Accounts of a run, each with keys of its own.
 import { randomBytes } from "node:crypto";
 import { type Address, approve, type Client, con, createClient, toUnits, transfer } from "@conun/sdk";
-import { deposit, employ } from "@conun/worker-node/cli";
+import { deposit, employ } from "@conun/worker-node/internal/cli";
 import { hexlify, Wallet } from "ethers";
 import type { Network } from "./network.ts";
 

@@ -1,5 +1,7 @@
 // What the chain says about a run.
-import { type BatchState, clockEnd, getWindowEnd, type JobId, type JobSpec, listDisputes } from "@conun/sdk";
+
+import { clockEnd, getWindowEnd, type JobId, type JobSpec, listDisputes } from "@conun/sdk";
+import type { BatchState } from "@conun/sdk/internal";
 import { isBatchEvent, reduceBatch, untouched } from "../../sdk/src/protocol/batch.ts";
 import { MarketLog, type MarketLogEvent } from "../../test/lib/simulation/market-log.ts";
 import { median } from "../lib/figures.ts";

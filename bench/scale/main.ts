@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con, createClient, formatCon } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
-import { createWorker } from "@conun/worker-node";
+import { createWorker } from "@conun/worker-node/internal";
 import type { Wallet } from "ethers";
 import { Machine } from "../../test/lib/simulation/machine.ts";
 import { report, useScratchFolder } from "../lib/isolated.ts";

@@ -1,6 +1,7 @@
 // The network that a run takes place on: real validators, or a development chain with their contracts and parameters.
-import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/deploy";
-import { type Address, type ClientDeployment, con, type RpcSource } from "@conun/sdk";
+import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/internal/deploy";
+import { type Address, con } from "@conun/sdk";
+import type { ClientDeployment, RpcSource } from "@conun/sdk/internal";
 import { openNetwork } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
 import { id, toQuantity, Wallet } from "ethers";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { isSuspended } from "@conun/vm";
+import { isSuspended } from "@conun/vm/internal";
 import type { TaskRuntime } from "../../sdk/src/requester/local/runtime.ts";
 import { msOf, outOfSteps, type SimulatedProgram, waitingTask } from "../../test/lib/simulation/waiting-program.ts";
 

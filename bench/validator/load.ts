@@ -6,7 +6,7 @@ import { Agent } from "node:http";
 import { connect } from "node:net";
 import { finished } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openFolder, urlOf } from "@conun/network-node";
+import { openFolder, urlOf } from "@conun/network-node/internal";
 import { encodeOutputsBundle, httpStorage } from "@conun/sdk/storage";
 import { Wallet, ZeroHash } from "ethers";
 import { portsOf } from "../../network-node/src/folder/settings.ts";

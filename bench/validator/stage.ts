@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type MemberFolder, urlOf } from "@conun/network-node";
+import { type MemberFolder, urlOf } from "@conun/network-node/internal";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { startStaff } from "../../cli/src/commands/network/staff.ts";
 import type { Context } from "../../cli/src/globals.ts";

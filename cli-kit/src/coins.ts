@@ -1,4 +1,4 @@
-import type { ClientDeployment, Exchanged } from "@conun/sdk";
+import type { ClientDeployment, Exchanged } from "@conun/sdk/internal";
 import { roughCon } from "./amounts.ts";
 import type { Output } from "./output.ts";
 

@@ -1,4 +1,5 @@
-import { ConunError, type ConunErrorParts, describeError, type ErrorTable, exitCode, failure } from "@conun/sdk";
+import { ConunError, type ConunErrorParts, describeError, exitCode, failure } from "@conun/sdk";
+import type { ErrorTable } from "@conun/sdk/internal";
 import { mayBeInUse } from "@conun/sdk/internal/node";
 
 export const commandErrors = {

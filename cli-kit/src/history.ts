@@ -1,4 +1,4 @@
-import type { PastPrices, Provenance } from "@conun/sdk";
+import type { PastPrices, Provenance } from "@conun/sdk/internal";
 import { roughAmount } from "./amounts.ts";
 
 /** Where an answer about the past is from, for people. */

@@ -1,5 +1,5 @@
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { withInvitation } from "@conun/sdk/members";
-import type { NetworkDefinition } from "@conun/sdk/node";
 
 /** Only the wording depends on the answer, so a silent server must not hold a command up for long. */
 const PATIENCE_MS = 3_000;

@@ -1,12 +1,6 @@
 import { type Client, type ClientOptions, createClient } from "@conun/sdk";
-import {
-  isMemberAddress,
-  loadDeployment,
-  loadNetwork,
-  type NetworkDefinition,
-  type OpenOptions,
-  openNetwork,
-} from "@conun/sdk/node";
+import type { NetworkDefinition, OpenOptions } from "@conun/sdk/internal/node";
+import { isMemberAddress, loadDeployment, loadNetwork, openNetwork } from "@conun/sdk/node";
 import type { Output } from "./output.ts";
 
 export interface NetworkChoice {

@@ -1,4 +1,5 @@
-import { credentialPassword, filePassword, type PasswordSource } from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/internal/node";
+import { credentialPassword, filePassword } from "@conun/sdk/node";
 
 /**
  * Passwords that nobody has to be asked for.

@@ -1,6 +1,7 @@
 /** Questions to a person. They stand on standard error; ctrl-C at one ends the command as `INTERRUPTED`. */
 
-import { type PasswordSource, promptPassword } from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/internal/node";
+import { promptPassword } from "@conun/sdk/node";
 
 export interface Asking {
   /** Ends the question unanswered. */

@@ -1,4 +1,4 @@
-import type { PastPrices, Provenance } from "@conun/sdk";
+import type { PastPrices, Provenance } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { describePrices, describeSource, describeStanding, withoutCursor } from "../src/history.ts";
 

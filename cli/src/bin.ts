@@ -4,7 +4,7 @@ import module from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { conunPaths } from "@conun/sdk/node";
-import { launch } from "@conun/worker-node/launch";
+import { launch } from "@conun/worker-node/internal/launch";
 
 launch(fileURLToPath(import.meta.url), async () => {
   // Not in the folder for temporary files, where Node would keep it: other users can write there.

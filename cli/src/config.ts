@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
-import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/cli-kit";
+import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/cli-kit/internal";
+import { useInvitation } from "@conun/sdk/internal";
 import { readLogin } from "@conun/sdk/internal/node";
-import { useInvitation } from "@conun/sdk/members";
 import { conunPaths } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "./errors.ts";

@@ -1,18 +1,17 @@
-import { configuredNetwork, noticesTo } from "@conun/cli-kit";
-import { isLabNetwork, noteFirstTopUp } from "@conun/cli-kit/internal";
+import { configuredNetwork, isLabNetwork, noteFirstTopUp, noticesTo } from "@conun/cli-kit/internal";
 import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
+import type { NetworkMoney } from "@conun/sdk/internal";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { withInvitation } from "@conun/sdk/members";
 import {
   Conun,
   connectExternalSigner,
   developmentAddress,
   developmentSigner,
-  type NetworkDefinition,
   type NodeConnectOptions,
   unlockKeystore,
 } from "@conun/sdk/node";
-import type { NetworkMoney } from "@conun/sdk/protocol";
 import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";

@@ -1,10 +1,10 @@
 import { fstatSync } from "node:fs";
 import { access, constants, mkdir, readFile, stat } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
-import { writeFailure } from "@conun/cli-kit";
+import { writeFailure } from "@conun/cli-kit/internal";
 import { decodeText } from "@conun/sdk/internal";
+import type { FileContent } from "@conun/sdk/internal/node";
 import { rawPath, writeAtomic } from "@conun/sdk/internal/node";
-import type { FileContent } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
 import { cliError } from "./errors.ts";
 

@@ -1,5 +1,5 @@
-import { addNetworkOptions, collect } from "@conun/cli-kit";
-import type { TaskRuntime } from "@conun/sdk";
+import { addNetworkOptions, collect } from "@conun/cli-kit/internal";
+import type { TaskRuntime } from "@conun/sdk/internal";
 import type { Command } from "commander";
 import { CONFIG_KEYS, type Config, loadConfig } from "./config.ts";
 import { type Output, processOutput } from "./output/output.ts";

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { fileURLToPath } from "node:url";
-import { endSoon, launch } from "@conun/worker-node/launch";
+import { endSoon, launch } from "@conun/worker-node/internal/launch";
 import { nextCommand } from "./resident.ts";
 
 launch(fileURLToPath(import.meta.url), async () => {

@@ -1,9 +1,10 @@
 // After an upgrade, a command about an earlier job works in that job's market.
 
-import { withClient } from "@conun/cli-kit";
-import { type Deployment, earlierDeployments } from "@conun/contracts";
+import { withClient } from "@conun/cli-kit/internal";
+import type { Deployment } from "@conun/contracts";
+import { earlierDeployments } from "@conun/contracts/internal";
 import { type Client, earlierClients, getJob, getMarketEvents, type JobId, sameAddress } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { cliError } from "./errors.ts";
 import type { Context } from "./globals.ts";
 

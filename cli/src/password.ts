@@ -1,8 +1,9 @@
 import { openSync } from "node:fs";
 import { ReadStream } from "node:tty";
-import { askHidden, storedPasswords as savedPasswords } from "@conun/cli-kit";
+import { askHidden, storedPasswords as savedPasswords } from "@conun/cli-kit/internal";
+import type { PasswordSource } from "@conun/sdk/internal/node";
 import { loginKeys } from "@conun/sdk/internal/node";
-import { type PasswordSource, promptPassword } from "@conun/sdk/node";
+import { promptPassword } from "@conun/sdk/node";
 import { cliError } from "./errors.ts";
 import type { Context } from "./globals.ts";
 

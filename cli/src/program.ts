@@ -1,5 +1,5 @@
-import { actions, addExamples, commandLine, everyCommand } from "@conun/cli-kit";
-import type { TaskRuntime } from "@conun/sdk";
+import { actions, addExamples, commandLine, everyCommand } from "@conun/cli-kit/internal";
+import type { TaskRuntime } from "@conun/sdk/internal";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";

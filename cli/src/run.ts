@@ -1,5 +1,5 @@
-import { runProgram } from "@conun/cli-kit";
-import type { TaskRuntime } from "@conun/sdk";
+import { runProgram } from "@conun/cli-kit/internal";
+import type { TaskRuntime } from "@conun/sdk/internal";
 import { cliError } from "./errors.ts";
 import type { ServeSubgraph } from "./local/subgraph.ts";
 import { createProgram } from "./program.ts";

@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { httpProvider, withInstantBlocks } from "@conun/contracts/deploy";
+import { httpProvider, withInstantBlocks } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 

@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
-import type { Address, BatchState, DisputeEvent, Evidence, JobState, MarketEvent } from "@conun/sdk";
-import { inputRegion, parseInputRegion, taskSeed } from "@conun/vm";
+import type { Address, Evidence, JobState } from "@conun/sdk";
+import type { BatchState, DisputeEvent, MarketEvent } from "@conun/sdk/internal";
+import { inputRegion } from "@conun/vm";
+import { parseInputRegion, taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { PNG } from "pngjs";
 import { writePng } from "../src/demo/picture.ts";

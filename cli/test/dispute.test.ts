@@ -4,12 +4,12 @@ import {
   type Address,
   answerDemand,
   answerOutput,
-  type Demand,
   getDisputeEvents,
   getRestingRewards,
   type Hex,
   settle,
 } from "@conun/sdk";
+import type { Demand } from "@conun/sdk/internal";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";

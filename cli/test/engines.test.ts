@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { PassThrough } from "node:stream";
-import { ENGINES, findEngines, howToGet } from "@conun/network-node";
+import { ENGINES, findEngines, howToGet } from "@conun/network-node/internal";
 import { expect } from "chai";
 import { zipSync } from "fflate";
 import { requireEngines } from "../src/commands/network/engines.ts";

@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { listen } from "@conun/cli-kit/internal";
 import { conunTokenAbi, membersAbi } from "@conun/contracts";
-import { accountOf, type Member, type MemberFolder, marketMotion, openFolder } from "@conun/network-node";
+import { accountOf, type Member, type MemberFolder, marketMotion, openFolder } from "@conun/network-node/internal";
 import { con } from "@conun/sdk";
-import { listen } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { Contract, JsonRpcProvider, Wallet } from "ethers";
 import { newKeys } from "../../network-node/src/folder/keys.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { httpProvider } from "@conun/contracts/deploy";
+import { httpProvider } from "@conun/contracts/internal/deploy";
 import { type Address, con, exitCode } from "@conun/sdk";
 import { Conun, conunPaths, developmentAddress, saveNetwork } from "@conun/sdk/node";
 import { MemoryPayStore, Till } from "@conun/sdk/pay";

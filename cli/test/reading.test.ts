@@ -1,5 +1,6 @@
 import { writeFile } from "node:fs/promises";
-import type { ConunError, TaskInput } from "@conun/sdk";
+import type { ConunError } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { temporaryFolder } from "./lib/cli.ts";

@@ -1,5 +1,5 @@
 import { writeFile } from "node:fs/promises";
-import { httpProvider } from "@conun/contracts/deploy";
+import { httpProvider } from "@conun/contracts/internal/deploy";
 import { exitCode } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";

@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { locate } from "@conun/network-node";
+import { locate } from "@conun/network-node/internal";
 import { expect } from "chai";
 import { membersHere } from "../../network-node/test/lib/network.ts";
 import { scriptOf } from "../../test/lib/command.ts";

@@ -1,8 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { type Deployment, parseDeployment } from "@conun/contracts";
-import { httpProvider } from "@conun/contracts/deploy";
+import type { Deployment } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
+import { httpProvider } from "@conun/contracts/internal/deploy";
 import { exitCode } from "@conun/sdk";
-import { readStepProof, stepProofRoots, toBytes, toHex } from "@conun/vm";
+import { readStepProof, stepProofRoots, toHex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import { loadDeployed } from "../../test/lib/deployed.ts";
 import { provenStep } from "../src/commands/vm/step.ts";

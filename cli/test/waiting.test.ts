@@ -1,6 +1,6 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import type { Job, TaskResult } from "@conun/sdk";
-import { SegmentExit } from "@conun/vm";
+import { SegmentExit } from "@conun/vm/internal";
 import { expect } from "chai";
 import { chainTime } from "../../sdk/src/client/time.ts";
 import { until } from "../../test/lib/until.ts";

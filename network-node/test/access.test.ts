@@ -17,6 +17,7 @@ import {
   requireBalance,
   transfer,
 } from "@conun/sdk";
+import { useInvitation } from "@conun/sdk/internal";
 import {
   accountStatement,
   fetchLiveness,
@@ -25,7 +26,7 @@ import {
   sendStopOrder,
   setUpAccount,
 } from "@conun/sdk/internal/pools";
-import { getUsage, useInvitation } from "@conun/sdk/members";
+import { getUsage } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";

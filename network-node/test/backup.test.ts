@@ -6,8 +6,10 @@ import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { packTar } from "modern-tar";
 import { Admission, admitAll, awaitsAdmission } from "../src/access/admission.ts";
+import { restoreBackup, restoreSnapshot } from "../src/backup/restore.ts";
+import { saveArchive } from "../src/backup/save.ts";
 import { SIGNED, signOnce } from "../src/backup/sign-once.ts";
-import { type MemberFolder, openFolder, restoreBackup, restoreSnapshot, saveArchive } from "../src/index.ts";
+import { type MemberFolder, openFolder } from "../src/folder/folder.ts";
 import { Roster } from "../src/member/roster.ts";
 import { found } from "./lib/network.ts";
 

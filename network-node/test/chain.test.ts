@@ -1,14 +1,16 @@
 import { execFileSync } from "node:child_process";
 import { conunTimelockAbi, conunTokenAbi } from "@conun/contracts";
-import { SUPPLY } from "@conun/contracts/deploy";
+import { SUPPLY } from "@conun/contracts/internal/deploy";
 import { con } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
 import { expect } from "chai";
 import { Contract, Interface, id, Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
 import { headOf } from "../src/consensus/head.ts";
+import type { MemberFolder } from "../src/folder/folder.ts";
+import type { OwnDeployment } from "../src/folder/genesis.ts";
 import { newReceipts } from "../src/gateway/new-receipts.ts";
-import type { Member, MemberFolder, OwnDeployment } from "../src/index.ts";
+import type { Member } from "../src/member/member.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
 
 const FRIEND = Wallet.createRandom().address as `0x${string}`;

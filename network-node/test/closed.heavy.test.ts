@@ -8,8 +8,8 @@ import { visit } from "../../app/test/lib/stage.ts";
 import { primesPath } from "../../cli/src/installed.ts";
 import { inputOf, JOB, PROGRAM } from "../../test/lib/long-runs.ts";
 import { until } from "../../test/lib/until.ts";
+import { openFolder } from "../src/folder/folder.ts";
 import { readPeerIds } from "../src/health/probes.ts";
-import { openFolder } from "../src/index.ts";
 import { describeWithEngines, membersHere, startNetwork } from "./lib/network.ts";
 import { peopleOf } from "./lib/people.ts";
 

@@ -10,7 +10,6 @@ import {
   Conun,
   con,
   createClient,
-  type Exchanged,
   getBalance,
   getGasFunds,
   signPermit,
@@ -19,6 +18,7 @@ import {
   toCon,
   transfer,
 } from "@conun/sdk";
+import type { Exchanged } from "@conun/sdk/internal";
 import { connectExternalSigner, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { RELAY_METHOD } from "@conun/sdk/protocol";
 import { expect } from "chai";
@@ -30,8 +30,9 @@ import { startSigner } from "../../test/lib/signer.ts";
 import { until } from "../../test/lib/until.ts";
 import { WorkerProcess } from "../../test/lib/worker.ts";
 import { mattersOf } from "../../worker-node/src/alerts/matters.ts";
+import type { OwnDeployment } from "../src/folder/genesis.ts";
 import { portsOf } from "../src/folder/settings.ts";
-import type { Member, OwnDeployment } from "../src/index.ts";
+import type { Member } from "../src/member/member.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
 import { peopleOf } from "./lib/people.ts";
 

@@ -18,10 +18,10 @@ import { AbiCoder, concat, toBeHex } from "ethers";
 import { guard } from "../../cli/src/local/guard.ts";
 import { until } from "../../test/lib/until.ts";
 import { askExternal } from "../src/engines/external.ts";
+import { locate } from "../src/engines/find.ts";
 import { consensusFailureOf, MAX_LINE, readLines } from "../src/engines/output.ts";
 import { LOG_BYTES, startProcess } from "../src/engines/process.ts";
 import { ENGINE_SCRIPT } from "../src/engines/script.ts";
-import { locate } from "../src/index.ts";
 import { describeWithEngines, membersHere } from "./lib/network.ts";
 
 const FAILURE = '{"_msg":"CONSENSUS FAILURE!!!","err":"disk full","level":"error"}';

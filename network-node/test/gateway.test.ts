@@ -10,12 +10,13 @@ import { viewChain } from "../../sdk/src/requester/plan/chain-view.ts";
 import { planOn, tasksOf } from "../../test/lib/planned-chains.ts";
 import { until } from "../../test/lib/until.ts";
 import { dataPath } from "../src/folder/folder.ts";
+import type { Seat } from "../src/folder/seat.ts";
 import { parseSettings } from "../src/folder/settings.ts";
 import { admit } from "../src/gateway/calls.ts";
 import { descriptionOf } from "../src/gateway/description.ts";
 import { type GatewayOptions, startGateway } from "../src/gateway/gateway.ts";
 import { LIMITS } from "../src/gateway/limits.ts";
-import type { Member, Seat } from "../src/index.ts";
+import type { Member } from "../src/member/member.ts";
 import { describeBounds } from "./lib/bounds.ts";
 import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
 

@@ -11,16 +11,18 @@ import {
   toUnits,
   transfer,
 } from "@conun/sdk";
-import { findNetwork, followMembers, type MemberNotice, type NetworkMember } from "@conun/sdk/members";
+import type { MemberNotice, NetworkMember } from "@conun/sdk/internal";
+import { findNetwork, followMembers } from "@conun/sdk/members";
 import { Conun, conunPaths, openNetwork, saveNetwork } from "@conun/sdk/node";
-import { createWorker } from "@conun/worker-node";
-import { deposit, employ } from "@conun/worker-node/cli";
+import { createWorker } from "@conun/worker-node/internal";
+import { deposit, employ } from "@conun/worker-node/internal/cli";
 import { expect } from "chai";
 import { parseEther, toBeHex, toQuantity, Wallet } from "ethers";
 import { primesPath } from "../../cli/src/installed.ts";
 import { conun } from "../../cli/test/lib/cli.ts";
 import { until } from "../../test/lib/until.ts";
-import type { MemberFolder, OwnDeployment } from "../src/index.ts";
+import type { MemberFolder } from "../src/folder/folder.ts";
+import type { OwnDeployment } from "../src/folder/genesis.ts";
 import { type Conduct, type Front, openFront } from "./lib/front.ts";
 import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
 

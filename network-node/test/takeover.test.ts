@@ -1,10 +1,12 @@
-import { artifactOf, deployLocalSale, type Lock, SUPPLY } from "@conun/contracts/deploy";
+import { artifactOf, deployLocalSale, type Lock, SUPPLY } from "@conun/contracts/internal/deploy";
 import { type Address, con } from "@conun/sdk";
 import { expect } from "chai";
-import { formatTakeover, type Made, makeTakeover, parseTakeover, type Takeover, verifyTakeover } from "../src/index.ts";
+import { type Takeover, verifyTakeover } from "../src/takeover/allot.ts";
 import { checkChain } from "../src/takeover/check-chain.ts";
 import type { Inside, TakeoverFile } from "../src/takeover/file.ts";
+import { formatTakeover, parseTakeover } from "../src/takeover/file.ts";
 import { fingerprintOf, kindOf } from "../src/takeover/inside/code.ts";
+import { type Made, makeTakeover } from "../src/takeover/make/make.ts";
 import { compute, DAY, DELEGATOR, type OldChain, POOL, sell, stake, startSale } from "./lib/old-chain.ts";
 import { refusalOf } from "./lib/refusal.ts";
 

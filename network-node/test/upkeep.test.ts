@@ -8,9 +8,11 @@ import { conun } from "../../cli/test/lib/cli.ts";
 import { until } from "../../test/lib/until.ts";
 import { confirmSnapshot, UNCONFIRMED } from "../src/backup/confirm.ts";
 import { RESTORED, SIGNED, signOnce } from "../src/backup/sign-once.ts";
+import { openFolder } from "../src/folder/folder.ts";
 import { portsOf } from "../src/folder/settings.ts";
 import { ALERT_KINDS } from "../src/health/alerts.ts";
-import { type Member, openFolder, type Status } from "../src/index.ts";
+import type { Status } from "../src/health/status.ts";
+import type { Member } from "../src/member/member.ts";
 import { composeUp } from "./lib/compose.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
 

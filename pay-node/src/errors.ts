@@ -1,5 +1,6 @@
-import { errorsOf } from "@conun/cli-kit";
-import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
+import { errorsOf } from "@conun/cli-kit/internal";
+import { ConunError, exitCode } from "@conun/sdk";
+import type { ErrorTable } from "@conun/sdk/internal";
 
 /** The error codes of hubs, gateways and shops: exit code, what each means, what to do about it. */
 export const payNodeErrors = {

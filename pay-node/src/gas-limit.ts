@@ -1,4 +1,5 @@
-import { type Client, ContractError, ConunError, chainError, type TxCall } from "@conun/sdk";
+import { type Client, ContractError, ConunError, chainError } from "@conun/sdk";
+import type { TxCall } from "@conun/sdk/internal";
 import { min } from "@conun/sdk/internal";
 
 /** The most gas with which a stranger's contract is ever run, also in a simulation. */

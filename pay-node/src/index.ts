@@ -1,11 +1,6 @@
-export type { PayerOptions, Quote } from "./buyer/options.ts";
+export type { PayerOptions } from "./buyer/options.ts";
 export { createPayer, type Payer } from "./buyer/payer.ts";
-export { PayNodeError, payNodeErrors } from "./errors.ts";
-export { type Earnings, type Gateway, type GatewayOptions, startGateway } from "./gateway/gateway.ts";
+export { type Gateway, type GatewayOptions, startGateway } from "./gateway/gateway.ts";
 export { type Hub, startHub } from "./hub/hub.ts";
-export type { HubEvent, HubOptions, HubToken } from "./hub/settings.ts";
-export type { Catalogue } from "./shop/catalogue.ts";
-export { type Office, reachShop } from "./shop/office.ts";
-export type { Orders } from "./shop/orders.ts";
-export type { ShopOrder } from "./shop/purchases.ts";
+export type { HubOptions } from "./hub/settings.ts";
 export { type Shop, type ShopOptions, startShop } from "./shop/shop.ts";

@@ -1,5 +1,6 @@
 import { type Deployment, disputeGameAbi } from "@conun/contracts";
-import { type FullParameters, type GasParameters, measureGas, whyUnfit } from "@conun/contracts/deploy";
+import { type GasParameters, measureGas } from "@conun/contracts/deploy";
+import { type FullParameters, whyUnfit } from "@conun/contracts/internal/deploy";
 import type { EIP1193Provider } from "@nomicfoundation/ignition-core";
 import { isError, type JsonRpcApiProvider } from "ethers";
 import { type Comparison, reader } from "./differences.ts";

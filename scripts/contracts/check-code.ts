@@ -1,4 +1,5 @@
-import { type CONTRACT_KEYS, type Deployment, ECONOMY_KEYS, poolsAddressOf } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import { type CONTRACT_KEYS, ECONOMY_KEYS, poolsAddressOf } from "@conun/contracts/internal";
 import {
   artifactOf,
   codeHash,
@@ -6,7 +7,7 @@ import {
   HIGHEST_STEP_PRICE,
   immutableWords,
   partOf,
-} from "@conun/contracts/deploy";
+} from "@conun/contracts/internal/deploy";
 import { AbiCoder, Contract, Interface, type Provider, TypedDataEncoder, zeroPadValue } from "ethers";
 import type { Comparison } from "./differences.ts";
 

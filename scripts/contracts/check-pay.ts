@@ -1,5 +1,6 @@
-import { type Deployment, payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
-import { artifactOf, payCode, payModule } from "@conun/contracts/deploy";
+import { type Deployment, X402_ADDRESSES } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
+import { artifactOf, payCode, payModule } from "@conun/contracts/internal/deploy";
 import { keccak256, type Provider } from "ethers";
 import type { Comparison } from "./differences.ts";
 

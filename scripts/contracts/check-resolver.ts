@@ -1,5 +1,5 @@
 import { type Deployment, disputeGameAbi, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import type { FullParameters } from "@conun/contracts/deploy";
+import type { FullParameters } from "@conun/contracts/internal/deploy";
 import type { Provider } from "ethers";
 import { type Comparison, reader } from "./differences.ts";
 import { resolverStanding } from "./resolver.ts";

@@ -1,6 +1,6 @@
 import type { Deployment } from "@conun/contracts";
 import { conunTimelockAbi } from "@conun/contracts";
-import type { FullParameters } from "@conun/contracts/deploy";
+import type { FullParameters } from "@conun/contracts/internal/deploy";
 import { Contract, Interface, type Log, type Provider, ZeroAddress, ZeroHash } from "ethers";
 import type { Comparison } from "./differences.ts";
 

@@ -1,5 +1,6 @@
 import { conunTimelockAbi, conunTokenAbi, type Deployment, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import { CANCUN_GAS, CHAIN_NAMES, type FullParameters } from "@conun/contracts/deploy";
+import { CHAIN_NAMES } from "@conun/contracts/deploy";
+import { CANCUN_GAS, type FullParameters } from "@conun/contracts/internal/deploy";
 import { Contract, type InterfaceAbi, type JsonRpcApiProvider, type Provider, ZeroAddress } from "ethers";
 import { checkChain, deployedGas } from "./check-chain.ts";
 import { checkCode, checkEconomy } from "./check-code.ts";

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
-import { CHAIN_NAMES, type ConunParameters } from "@conun/contracts/deploy";
+import { type Deployment, deploymentOf } from "@conun/contracts";
+import { CHAIN_NAMES } from "@conun/contracts/deploy";
+import { parseDeployment } from "@conun/contracts/internal";
+import type { ConunParameters } from "@conun/contracts/internal/deploy";
 import json5 from "json5";
 import { at } from "../lib/workspace.ts";
 

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Address, type Deployment, parseDeployment } from "@conun/contracts";
-import { conunModule, timedModule } from "@conun/contracts/deploy";
+import type { Address, Deployment } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
+import { conunModule, timedModule } from "@conun/contracts/internal/deploy";
 
 interface JournalEntry {
   readonly type: string;

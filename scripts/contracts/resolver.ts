@@ -1,5 +1,6 @@
 import { type Address, conunTimelockAbi, type Deployment, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import { type Decision, overturnDecision, resolverDecision } from "@conun/contracts/deploy";
+import type { Decision } from "@conun/contracts/deploy";
+import { overturnDecision, resolverDecision } from "@conun/contracts/internal/deploy";
 import { isCallException, type Provider } from "ethers";
 import { reader } from "./differences.ts";
 

@@ -1,8 +1,8 @@
 import { relative } from "node:path";
-import { isDocumented } from "../lib/internal.ts";
+import { isInternal } from "../lib/internal.ts";
 import { at, ROOT } from "../lib/workspace.ts";
 import { entriesOf } from "../released/types/entries.ts";
-import { allExports, type Export, isHelper } from "./exports.ts";
+import { allExports, type Export } from "./exports.ts";
 import { heading, type Page, table } from "./page.ts";
 
 const SDK = "@conun/sdk";
@@ -36,8 +36,8 @@ const SECTIONS: Readonly<Record<string, RegExp>> = {
 };
 
 const INTRODUCTION = `What the functions, classes and constants of \`${SDK}\` are for. To get started, read the
-[TypeScript guide](../guides/typescript.md): most programs need only \`Conun\`, \`Job\` and \`con\`. Signatures, types and deprecated
-names are under "API reference" on the documentation site, which \`npx -y pnpm@12 build:site\` builds in \`site/\`.
+[TypeScript guide](../guides/typescript.md): most programs need only \`Conun\`, \`Job\` and \`con\`. Signatures and types
+are under "API reference" on the documentation site, which \`npx -y pnpm@12 build:site\` builds in \`site/\`.
 
 Amounts, steps, batch numbers and task counts are \`bigint\`. Amounts are in wei (10^-18 CON) unless stated otherwise.
 
@@ -80,14 +80,12 @@ export const apiPages: readonly Page[] = [mainPage, ...Object.entries(ENTRIES).m
 function requireDescribedEntries(): void {
   const described = [SDK, ...Object.keys(ENTRIES).map((path) => `${SDK}/${path}`)];
   const entries = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules.keys()]);
-  const lost = entries.find((entry) => isDocumented(entry) && !described.includes(entry));
+  const lost = entries.find((entry) => !isInternal(entry) && !described.includes(entry));
   if (lost !== undefined) throw new Error(`describe the entry point ${lost} in scripts/docs/api.ts`);
 }
 
 const valuesOf = (entry: string): Export[] =>
-  (allExports().get(entry) ?? [])
-    .filter((one) => one.isValue && !one.isDeprecated && !isHelper(one))
-    .sort((a, b) => a.name.localeCompare(b.name, "en"));
+  (allExports().get(entry) ?? []).filter((one) => one.isValue).sort((a, b) => a.name.localeCompare(b.name, "en"));
 
 const pathOf = ({ source = "" }: Export): string => relative(at("sdk/src"), source);
 

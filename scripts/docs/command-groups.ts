@@ -1,4 +1,4 @@
-import { createProgram } from "@conun/cli";
+import { createProgram } from "@conun/cli/internal";
 import { commandsSection } from "./commands.ts";
 import { heading, type Page, table } from "./page.ts";
 

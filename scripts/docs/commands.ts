@@ -1,4 +1,4 @@
-import type { createProgram } from "@conun/cli";
+import type { createProgram } from "@conun/cli/internal";
 import { prose, table } from "./page.ts";
 
 type Command = ReturnType<typeof createProgram>;

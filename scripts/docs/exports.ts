@@ -1,5 +1,4 @@
 import ts from "typescript";
-import { isInternal } from "../lib/internal.ts";
 import { at, PACKAGES, ROOT } from "../lib/workspace.ts";
 import { optionsOf } from "../released/types/declarations.ts";
 import { entriesOf } from "../released/types/entries.ts";
@@ -13,7 +12,6 @@ export interface Export {
   readonly source: string | undefined;
   /** Its documentation comment, without tags. */
   readonly comment: string;
-  readonly isDeprecated: boolean;
 }
 
 let cached: ReadonlyMap<string, readonly Export[]> | undefined;
@@ -27,13 +25,6 @@ export function allExports(): ReadonlyMap<string, readonly Export[]> {
   }
   return cached;
 }
-
-/** Whether an internal entry point exports the same value. The API reference leaves those out, even if they are released. */
-export const isHelper = ({ name, source }: Pick<Export, "name" | "source">): boolean =>
-  source !== undefined &&
-  [...allExports()].some(
-    ([entry, exports]) => isInternal(entry) && exports.some((one) => one.name === name && one.source === source),
-  );
 
 /** A program of the entry points and of our sources that they re-export. Names need no more, and parsing is slow. */
 function ownSources(entries: readonly string[]): ts.Program {
@@ -75,7 +66,6 @@ function exportsOf(program: ts.Program, path: string): Export[] {
       isValue,
       source: target.valueDeclaration?.getSourceFile().fileName,
       comment: ts.displayPartsToString(target.getDocumentationComment(checker)),
-      isDeprecated: target.getJsDocTags(checker).some((tag) => tag.name === "deprecated"),
     };
   });
 }

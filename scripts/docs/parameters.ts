@@ -6,7 +6,7 @@ import {
   FOUNDATION_CON,
   parametersOf,
   SALE_CON,
-} from "@conun/contracts/deploy";
+} from "@conun/contracts/internal/deploy";
 import { at } from "../lib/workspace.ts";
 import { fieldsOf } from "./comments.ts";
 import { heading, type Page, table } from "./page.ts";

@@ -1,4 +1,4 @@
-import { createProgram as createConun } from "@conun/cli";
+import { createProgram as createConun } from "@conun/cli/internal";
 import { createProgram as createWorker } from "../../worker-node/src/commands/program.ts";
 import { REFUSALS } from "../../worker-node/src/strategy/refusal.ts";
 import { ROOT } from "../lib/workspace.ts";

@@ -20,12 +20,15 @@ export async function codesOf(root: string): Promise<CodesOffer> {
     "sdk/src/errors/registry.ts",
   );
   const { storageErrors } = await load<typeof import("@conun/sdk/storage")>(root, "sdk/src/storage/errors.ts");
-  const { workerErrors } = await load<typeof import("@conun/worker-node")>(root, "worker-node/src/errors.ts");
+  const { workerErrors } = await load<typeof import("@conun/worker-node/internal")>(root, "worker-node/src/errors.ts");
   const { cliErrors } = await load<typeof import("../../cli/src/errors.ts")>(root, "cli/src/errors.ts");
   const { economyErrors } = await load<typeof import("@conun/sdk/economy")>(root, "sdk/src/economy/errors.ts");
   const { payErrors } = await load<typeof import("@conun/sdk/pay")>(root, "sdk/src/pay/errors.ts");
-  const { payNodeErrors } = await load<typeof import("@conun/pay-node")>(root, "pay-node/src/errors.ts");
-  const { networkErrors } = await load<typeof import("@conun/network-node")>(root, "network-node/src/errors.ts");
+  const { payNodeErrors } = await load<typeof import("../../pay-node/src/errors.ts")>(root, "pay-node/src/errors.ts");
+  const { networkErrors } = await load<typeof import("@conun/network-node/internal")>(
+    root,
+    "network-node/src/errors.ts",
+  );
   const exitsOf = (table: Table, codeOf = (name: string): string => name): [string, number][] =>
     Object.entries(table).map(([name, { exit }]) => [codeOf(name), exit]);
   const errors = [

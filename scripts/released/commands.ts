@@ -1,4 +1,4 @@
-import type { createProgram } from "@conun/cli";
+import type { createProgram } from "@conun/cli/internal";
 import { load } from "./checkout.ts";
 
 type Command = ReturnType<typeof createProgram>;
@@ -30,7 +30,7 @@ export interface CommandOffer {
 
 /** All commands of a checkout's programs, by what one types: `conun job map`. */
 export async function commandsOf(root: string): Promise<Record<string, CommandOffer>> {
-  const cli = await load<typeof import("@conun/cli")>(root, "cli/src/program.ts");
+  const cli = await load<typeof import("@conun/cli/internal")>(root, "cli/src/program.ts");
   const worker = await load<typeof import("../../worker-node/src/commands/program.ts")>(
     root,
     "worker-node/src/commands/program.ts",

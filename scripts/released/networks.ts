@@ -11,7 +11,7 @@ export interface NetworksOffer {
 
 /** A `networks.json` with all that can stand in it, written and read by a checkout. */
 export async function networksOf(root: string): Promise<NetworksOffer> {
-  const { CONTRACT_KEYS } = await load<typeof import("@conun/contracts")>(root, "contracts/src/deployment.ts");
+  const { CONTRACT_KEYS } = await load<typeof import("@conun/contracts/internal")>(root, "contracts/src/deployment.ts");
   const { loadNetwork, saveNetwork } = await load<typeof import("@conun/sdk/node")>(root, "sdk/src/node/networks.ts");
   const addresses = ["deployer", ...CONTRACT_KEYS].map((key, i) => [key, `0x${String(i + 1).padStart(40, "0")}`]);
   const folder = mkdtempSync(join(tmpdir(), "conun-released-"));

@@ -1,6 +1,5 @@
 import { Application, Converter, type ProjectReflection, ReflectionKind, type TypeDocOptions } from "typedoc";
-import { isHelper } from "../docs/exports.ts";
-import { isDocumented } from "../lib/internal.ts";
+import { isInternal } from "../lib/internal.ts";
 import { at, ROOT } from "../lib/workspace.ts";
 import { entriesOf } from "../released/types/entries.ts";
 
@@ -14,7 +13,7 @@ export interface Api {
 export async function convertApi(options: TypeDocOptions): Promise<Api> {
   const entries = entriesOf(ROOT, ["sdk"])
     .flatMap(({ modules }) => [...modules])
-    .filter(([name]) => isDocumented(name));
+    .filter(([name]) => !isInternal(name));
   const typedoc = await Application.bootstrap({
     name: "CONUN",
     entryPoints: entries.map(([, path]) => path),
@@ -32,12 +31,6 @@ export async function convertApi(options: TypeDocOptions): Promise<Api> {
     if (!reflection.kindOf(ReflectionKind.Module)) return;
     const source = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
     reflection.name = entries.find(([, path]) => path === source)?.[0] ?? reflection.name;
-  });
-  typedoc.converter.on(Converter.EVENT_RESOLVE_BEGIN, (context) => {
-    for (const reflection of context.project.getReflectionsByKind(ReflectionKind.Function | ReflectionKind.Variable)) {
-      const source = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
-      if (isHelper({ name: reflection.name, source })) context.project.removeReflection(reflection);
-    }
   });
   const project = await typedoc.convert();
   if (project === undefined) throw new Error("TypeDoc could not read the SDK");

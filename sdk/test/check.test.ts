@@ -1,15 +1,17 @@
 import { readFileSync } from "node:fs";
-import { parseInputRegion, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm/internal";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { localRun } from "../src/dispute/recompute.ts";
-import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
+import type { Conun, Job, TaskResult } from "../src/index.ts";
 import { settleChildren } from "../src/requester/children/bill.ts";
 import { CheckBuyer } from "../src/requester/children/check-buyer.ts";
 import { checkingJobsOf } from "../src/requester/children/find.ts";
 import { leftOf } from "../src/requester/children/funds.ts";
+import type { CheckOptions, CheckProgress, WrongResult } from "../src/requester/verify/options.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 

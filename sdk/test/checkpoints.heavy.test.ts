@@ -2,8 +2,10 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildProgram, conunPaths } from "@conun/sdk/node";
-import { inputRegion, isSuspended, leastSegmentSteps, readCheckpoint, resumable, resumeInput } from "@conun/vm";
-import { createPool, type Pool } from "@conun/vm/pool";
+import { inputRegion } from "@conun/vm";
+import { isSuspended, leastSegmentSteps, readCheckpoint, resumable, resumeInput } from "@conun/vm/internal";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 
 const PLAIN = `import json, random, sys, time

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
-import { taskSeed } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { withLayers } from "../src/node/images/compose.ts";

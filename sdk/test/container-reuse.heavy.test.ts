@@ -1,6 +1,6 @@
 // The main uses of reused containers, and what keeps tasks apart. container-reuse-cases.heavy.test.ts has the special cases.
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
-import { taskSeed } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { blocksOf } from "../../test/lib/documents.ts";
 import { filesArgument } from "../src/files/file-list.ts";

@@ -16,9 +16,11 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Executable } from "@conun/sdk/internal";
 import { type ContainerRuntime, checkContainers, findPodman } from "@conun/sdk/node";
-import { type Executable, encodeContainerProgram } from "@conun/sdk/runtimes";
-import { ContainerTrap, TrapReason, taskSeed } from "@conun/vm";
+import { encodeContainerProgram } from "@conun/sdk/runtimes";
+import { TrapReason } from "@conun/vm";
+import { ContainerTrap, taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";

@@ -1,4 +1,5 @@
-import { isResumable, MAX_CHECKPOINT_BYTES, pin, resumable, TrapReason } from "@conun/vm";
+import { pin, TrapReason } from "@conun/vm";
+import { isResumable, MAX_CHECKPOINT_BYTES, resumable } from "@conun/vm/internal";
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

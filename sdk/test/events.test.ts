@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { type DeploymentEvent, getAllEvents } from "../src/economy/index.ts";
+import type { DeploymentEvent } from "../src/client/events/deployment.ts";
+import { getAllEvents } from "../src/economy/index.ts";
 import { Bench } from "./support/bench.ts";
 
 describe("events of every contract", function () {

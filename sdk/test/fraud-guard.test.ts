@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import { inputOf, JOB, PROGRAM as RESUMABLE } from "../../test/lib/long-runs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -1,4 +1,5 @@
-import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
+import { inputRegion, inputRoots, toHex } from "@conun/vm";
+import { taskSeed, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import { picky } from "../../test/lib/programs.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";

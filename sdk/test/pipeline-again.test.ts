@@ -1,4 +1,5 @@
-import { inputRegion, taskSeed } from "@conun/vm";
+import { inputRegion } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { failure } from "../src/errors/failure.ts";
 import type { Job } from "../src/requester/job.ts";

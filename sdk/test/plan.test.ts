@@ -11,7 +11,6 @@ import {
   fromUnits,
   parseTxRecord,
   serialiseTxRecord,
-  type TxRecord,
   toUnits,
 } from "../src/index.ts";
 import { decodeExtension, windowSeconds } from "../src/protocol/index.ts";
@@ -23,6 +22,7 @@ import { auditRateOf } from "../src/requester/plan/judge.ts";
 import { planJob } from "../src/requester/plan/plan.ts";
 import { saltOf } from "../src/requester/track/salt.ts";
 import { firstFees, raisedFees } from "../src/transactions/fees.ts";
+import type { TxRecord } from "../src/transactions/record.ts";
 
 const TERMS = {
   number: 1,

@@ -1,5 +1,5 @@
 import { createStorageService } from "@conun/storage-node";
-import { parseInputRegion } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm/internal";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -1,4 +1,4 @@
-import { poolsAddressOf } from "@conun/contracts";
+import { poolsAddressOf } from "@conun/contracts/internal";
 import { expect } from "chai";
 import { hexlify, toUtf8Bytes } from "ethers";
 import { Hand } from "../../test/lib/dispute/hand.ts";

@@ -1,5 +1,6 @@
 import { createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
-import { concat, inputRegion, toBytes, toHex } from "@conun/vm";
+import { inputRegion, toHex } from "@conun/vm";
+import { concat, toBytes } from "@conun/vm/internal";
 import { bech32 } from "@scure/base";
 import { expect } from "chai";
 import { Wallet } from "ethers";

@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { taskSeed } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { strToU8, zipSync } from "fflate";
 import { unpackTar } from "modern-tar";

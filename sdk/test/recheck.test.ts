@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { inputRegion, pin, Runner, resultTree, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { localRun } from "../src/dispute/recompute.ts";
+import type { RunResult } from "../src/dispute/source.ts";
 import type { JobSpec } from "../src/index.ts";
-import { cachedSource, leafOf, type RunResult } from "../src/index.ts";
+import { cachedSource, leafOf } from "../src/index.ts";
 import type { TaskResult } from "../src/requester/track/outputs.ts";
 import { recheckTask } from "../src/requester/verify/recheck.ts";
 

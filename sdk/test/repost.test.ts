@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
-import { type Conun, con, type Job, type MapOptions, type Repost, runJob, type TaskResult } from "../src/index.ts";
+import { type Conun, con, type Job, type MapOptions, runJob, type TaskResult } from "../src/index.ts";
+import type { Repost } from "../src/requester/options.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 
 useSimulation();

@@ -1,4 +1,5 @@
-import { artifactOf, type Decision, overturnDecision, resolverDecision } from "@conun/contracts/deploy";
+import type { Decision } from "@conun/contracts/deploy";
+import { artifactOf, overturnDecision, resolverDecision } from "@conun/contracts/internal/deploy";
 import { assignmentId, commitment, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { AbiCoder, Interface, type InterfaceAbi } from "ethers";
@@ -17,7 +18,6 @@ import {
   collectDemand,
   con,
   demandChunk,
-  type Game,
   gameSolvency,
   getAccount,
   getAllotment,
@@ -55,6 +55,7 @@ import {
   withdrawBonds,
   writeContract,
 } from "../src/index.ts";
+import type { Game } from "../src/protocol/dispute.ts";
 import { viewChain } from "../src/requester/plan/chain-view.ts";
 import { planJob } from "../src/requester/plan/plan.ts";
 import { Bench } from "./support/bench.ts";

@@ -1,4 +1,5 @@
-import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
+import { inputRegion, inputRoots, toHex } from "@conun/vm";
+import { taskSeed, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import { jobSeedOf, peekInputs } from "../src/requester/plan/inputs.ts";
 import { chooseSeed } from "../src/requester/plan/job-seed.ts";

@@ -2,18 +2,8 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
-import {
-  type Client,
-  type Conun,
-  claim,
-  close,
-  con,
-  getBalance,
-  type Job,
-  type MarketEvent,
-  settle,
-  solvency,
-} from "../src/index.ts";
+import { type Client, type Conun, claim, close, con, getBalance, type Job, settle, solvency } from "../src/index.ts";
+import type { MarketEvent } from "../src/protocol/events.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 
 useSimulation();

@@ -1,4 +1,5 @@
-import { cpuStopwatch, TrapReason } from "@conun/vm";
+import { TrapReason } from "@conun/vm";
+import { cpuStopwatch } from "@conun/vm/internal";
 import { expect } from "chai";
 import { discounted } from "../src/requester/plan/calibration.ts";
 import { SpeedMeter } from "../src/requester/plan/speed.ts";

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import * as fc from "fast-check";
 import { encodeCall } from "../src/client/read.ts";
 import {
-  type BatchState,
   batchCount,
   type Client,
   chainError,
@@ -30,6 +29,7 @@ import { auditEnd, isFilled } from "../src/protocol/filling.ts";
 import { revealDeadline } from "../src/protocol/revealing.ts";
 import { firstSlots } from "../src/protocol/slots.ts";
 import { specArgument } from "../src/protocol/spec.ts";
+import type { BatchState } from "../src/protocol/state.ts";
 import { allotmentsOnHold, hasHolds, windowEndOf } from "../src/protocol/windows.ts";
 import "../../test/lib/seed.ts";
 import { deeds, History } from "./support/history.ts";

@@ -13,15 +13,13 @@ import {
   MemoryTxStore,
   parseTxRecord,
   serialiseTxRecord,
-  type TransactionManager,
-  type TxManagerOptions,
-  type TxRecord,
-  type TxStatusEvent,
   type TxStore,
 } from "../src/index.ts";
 import { compiled } from "../src/protocol/abi/contracts.ts";
 import type { Address } from "../src/protocol/primitives.ts";
 import { GAS_JITTER, withMargin } from "../src/transactions/chain.ts";
+import type { TransactionManager, TxManagerOptions, TxStatusEvent } from "../src/transactions/manager.ts";
+import type { TxRecord } from "../src/transactions/record.ts";
 import { KEYS } from "./support/keys.ts";
 
 const TO = "0x00000000000000000000000000000000000000aa" as Address;

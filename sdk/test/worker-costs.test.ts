@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { NOBODY, ZERO_HASH } from "../src/index.ts";
-import { type GasShape, haulGas, keeperExtension, withdrawalGas } from "../src/protocol/index.ts";
+import { haulGas, keeperExtension, withdrawalGas } from "../src/protocol/index.ts";
+import type { GasShape } from "../src/protocol/worker-costs.ts";
 
 const WORD_GAS = 22_100n;
 const SOMEBODY = `0x${"11".repeat(20)}` as const;

@@ -2,7 +2,7 @@ import type { Dirent } from "node:fs";
 import { opendir, readFile, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { sizeText } from "@conun/sdk/internal/pools";
-import { checkBlock, MAX_BLOCK_BYTES, StorageError, storageError } from "@conun/sdk/storage/parts";
+import { checkBlock, MAX_BLOCK_BYTES, StorageError, storageError } from "@conun/sdk/internal/storage";
 import type { Blockstore } from "interface-blockstore";
 import { base32upper } from "multiformats/bases/base32";
 import { CID } from "multiformats/cid";

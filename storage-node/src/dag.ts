@@ -1,4 +1,4 @@
-import { DAG_PB, decodeFileNode, type GetBlock, MAX_DEPTH, parseCid, storageError } from "@conun/sdk/storage/parts";
+import { DAG_PB, decodeFileNode, type GetBlock, MAX_DEPTH, parseCid, storageError } from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import { hashOf } from "./block-files.ts";
 

@@ -1,5 +1,5 @@
 import { EXCLUSION_LIMITS, exclusionsSchema, isListOf, type ListOwner } from "@conun/sdk/internal/pools";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { type Call, parseBody, readBody } from "./http-call.ts";
 import { optionsOf } from "./http-options.ts";

@@ -1,4 +1,4 @@
-import { StorageError, storageError } from "@conun/sdk/storage/parts";
+import { StorageError, storageError } from "@conun/sdk/internal/storage";
 
 export interface GateLimits {
   /** Most at once for one client. While half of `total` is in use, an eighth of this. */

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { writeAtomic } from "@conun/sdk/internal/node";
 import { HEARTBEAT_SECONDS, type HeartbeatReport } from "@conun/sdk/internal/pools";
-import type { StorageLogger } from "@conun/sdk/storage/parts";
+import type { StorageLogger } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 
 /** A nonce is handed out for one period, and accepted during the next one too. */

@@ -8,7 +8,7 @@ import {
   signerOfAnnouncements,
   signerOfHeartbeat,
 } from "@conun/sdk/internal/pools";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { BusyError } from "./gate.ts";
 import { type Call, parseBody, readBody } from "./http-call.ts";

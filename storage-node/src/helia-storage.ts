@@ -25,7 +25,7 @@ import {
   type UploadTerms,
   within,
   writeFile,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import { BlockFiles, hashOf } from "./block-files.ts";
 import { Collector } from "./collector.ts";

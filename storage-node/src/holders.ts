@@ -1,6 +1,6 @@
 import { bareAddress } from "@conun/sdk/internal";
 import { peerKeySchema } from "@conun/sdk/internal/pools";
-import { DAG_PB, type Holder, parseCid } from "@conun/sdk/storage/parts";
+import { DAG_PB, type Holder, parseCid } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { type Call, parseBody, readBody } from "./http-call.ts";
 import { addressOf } from "./http-limits.ts";

@@ -1,5 +1,5 @@
 import { timingSafeEqual } from "node:crypto";
-import { SIGNATURE_HEADER, StorageError, type StorageErrorCode, storageError } from "@conun/sdk/storage/parts";
+import { SIGNATURE_HEADER, StorageError, type StorageErrorCode, storageError } from "@conun/sdk/internal/storage";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { sendExclusionList, takeExclusionList } from "./exclusion-routes.ts";

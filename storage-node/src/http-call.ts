@@ -9,7 +9,7 @@ import {
   type StorageError,
   type StorageLogger,
   storageError,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";

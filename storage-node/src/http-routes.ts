@@ -1,4 +1,4 @@
-import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/storage/parts";
+import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { gzipped } from "./compression.ts";
 import { type Call, limited, parseBody, REQUEST_TIMEOUT, readBody, streamed, wantsOnlyCached } from "./http-call.ts";

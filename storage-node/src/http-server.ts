@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 import { getRequestListener, type HttpBindings } from "@hono/node-server";
 import { createApp } from "./http-app.ts";
 import { REQUEST_TIMEOUT } from "./http-call.ts";

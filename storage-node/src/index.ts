@@ -1,13 +1,10 @@
 export type {
-  GroupMember,
   GroupOptions,
   GroupStatus,
   HeliaStorageOptions,
   NodeStatus,
-  Retention,
-  StorageLogger,
   StorageService,
   StorageServiceOptions,
-} from "@conun/sdk/storage";
+} from "@conun/sdk/internal/storage";
 export { HeliaStorage } from "./helia-storage.ts";
 export { createStorageService } from "./service.ts";

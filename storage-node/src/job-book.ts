@@ -1,5 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
-import type { ExpectedJob, OutputsPush } from "@conun/sdk/storage/parts";
+import type { ExpectedJob, OutputsPush } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 
 /** Tables of the job book. */

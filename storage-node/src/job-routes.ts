@@ -1,4 +1,4 @@
-import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import { type Call, limited, parseBody, readBody } from "./http-call.ts";

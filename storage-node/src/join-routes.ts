@@ -7,8 +7,8 @@ import {
   storeJoined,
   streamOutputsHead,
   within,
-} from "@conun/sdk/storage/parts";
-import { FormatError } from "@conun/vm";
+} from "@conun/sdk/internal/storage";
+import { FormatError } from "@conun/vm/internal";
 import pLimit from "p-limit";
 import * as z from "zod/mini";
 import { openBundle } from "./bundle-root.ts";

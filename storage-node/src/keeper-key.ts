@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { signerOfKey, storageError } from "@conun/sdk/storage/parts";
+import { signerOfKey, storageError } from "@conun/sdk/internal/storage";
 
 /** What signs a service's receipts. */
 export type KeeperKey = ReturnType<typeof signerOfKey>;

@@ -1,4 +1,4 @@
-import { type Receipt, type ReceiptPlace, StorageError, signReceipt, storageError } from "@conun/sdk/storage/parts";
+import { type Receipt, type ReceiptPlace, StorageError, signReceipt, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { bundleRoot } from "./bundle-root.ts";
 import { Gate } from "./gate.ts";

@@ -4,7 +4,7 @@ import {
   LONGEST_QUEUE,
   type StorageLogger,
   within,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import pLimit from "p-limit";
 import type { JobBook } from "./job-book.ts";

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
-import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
+import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/internal/storage";
 import { HoldTable } from "./files/hold-table.ts";
 import { JobBook } from "./job-book.ts";
 import { SCHEMA } from "./ledger-schema.ts";

@@ -1,4 +1,4 @@
-import { reasonOf, storageError } from "@conun/sdk/storage/parts";
+import { reasonOf, storageError } from "@conun/sdk/internal/storage";
 import type { Bitswap } from "@helia/bitswap";
 import type { Libp2p } from "@libp2p/interface";
 import type { Blockstore } from "interface-blockstore";

@@ -1,5 +1,5 @@
 import { LOG_MESSAGE, type LogUpload, logUploadSchema, signerOfLogs } from "@conun/sdk/internal/pools";
-import { type AssignmentLookup, SIGNATURE_HEADER, storageError, within } from "@conun/sdk/storage/parts";
+import { type AssignmentLookup, SIGNATURE_HEADER, storageError, within } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { BusyError } from "./gate.ts";
 import { type Call, parseBody, readBody } from "./http-call.ts";

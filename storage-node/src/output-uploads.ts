@@ -14,7 +14,7 @@ import {
   StorageError,
   signerOfPush,
   storageError,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import pLimit from "p-limit";
 import type { HeliaStorage } from "./helia-storage.ts";

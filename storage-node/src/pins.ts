@@ -9,7 +9,7 @@ import {
   type UploadTerms,
   within,
   writeFile,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import { type BlockFiles, hashOf } from "./block-files.ts";
 import { walkFile } from "./dag.ts";

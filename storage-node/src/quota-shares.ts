@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { DAY_MS } from "@conun/sdk/internal";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 
 /** The part of the quota that is shared out: until the rest is used, nobody is limited. */
 const RESERVE = 0.1;

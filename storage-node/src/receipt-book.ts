@@ -1,5 +1,5 @@
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import type { SignedBundle } from "@conun/sdk/storage/parts";
+import type { SignedBundle } from "@conun/sdk/internal/storage";
 
 /** Tables of the receipt book. */
 export const RECEIPT_TABLES = `

@@ -1,4 +1,4 @@
-import { parseCid, storageError } from "@conun/sdk/storage/parts";
+import { parseCid, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import { type Call, parseBody, readBody } from "./http-call.ts";

@@ -15,7 +15,7 @@ import {
   send,
   storageError,
   within,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 

@@ -1,4 +1,4 @@
-import { storageError, storeResumed, within } from "@conun/sdk/storage/parts";
+import { storageError, storeResumed, within } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { openBundle } from "./bundle-root.ts";
 import { type Call, parseBody, REQUEST_TIMEOUT, readBody } from "./http-call.ts";

@@ -9,7 +9,7 @@ import {
   type StorageLogger,
   type StorageService,
   type StorageServiceOptions,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { AnnouncementBook } from "./announcement-book.ts";
 import { ExclusionLists } from "./exclusion-lists.ts";

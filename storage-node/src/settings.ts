@@ -1,4 +1,4 @@
-import type { Retention, StorageLogger } from "@conun/sdk/storage/parts";
+import type { Retention, StorageLogger } from "@conun/sdk/internal/storage";
 
 /** Reports nothing. */
 export const silent: StorageLogger = { debug: () => {}, info: () => {}, warn: () => {} };

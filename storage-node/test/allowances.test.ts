@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
-import { payCode } from "@conun/contracts/deploy";
+import { payCode } from "@conun/contracts/internal/deploy";
 import { type Conun, con } from "@conun/sdk";
 import { claimMessage, escrowFor, FileService } from "@conun/sdk/internal/pools";
+import { decodeInputsIndex } from "@conun/sdk/internal/storage";
 import { getPayToken, PayLists } from "@conun/sdk/pay";
 import { httpStorage } from "@conun/sdk/storage";
-import { decodeInputsIndex } from "@conun/sdk/storage/parts";
 import { expect } from "chai";
 import { fetchRoom } from "../../sdk/src/requester/submit/room.ts";
 import { failsWith } from "../../sdk/test/storage/helpers.ts";

@@ -1,5 +1,6 @@
 import { decodeInputsChunk, httpStorage, publishOutputs } from "@conun/sdk/storage";
-import { checkpointParts, resumeInput, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { checkpointParts, resumeInput } from "@conun/vm/internal";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
 import { mayReceiveKey } from "../../sdk/src/requester/segments/key.ts";

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { con, type JobId, settle } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
-import { readCheckpoint } from "@conun/vm";
+import { readCheckpoint } from "@conun/vm/internal";
 import { Bench, TestWorker } from "../../sdk/test/support/bench.ts";
 import { LONG, PROGRAM } from "../../test/lib/long-runs.ts";
 import { until } from "../../test/lib/until.ts";

@@ -1,3 +1,4 @@
+import { outputsHead, readFile, storedRoot } from "@conun/sdk/internal/storage";
 import {
   bundleTree,
   decodeInputsChunk,
@@ -12,7 +13,6 @@ import {
   parseManifestUri,
   StorageError,
 } from "@conun/sdk/storage";
-import { outputsHead, readFile, storedRoot } from "@conun/sdk/storage/parts";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
 import * as fc from "fast-check";

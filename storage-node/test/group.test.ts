@@ -1,4 +1,5 @@
 import { buffer } from "node:stream/consumers";
+import type { OutputsBundle } from "@conun/sdk/internal/storage";
 import {
   bundleTree,
   contentCid,
@@ -7,7 +8,6 @@ import {
   fetchReceipt,
   findKept,
   httpStorage,
-  type OutputsBundle,
   publishJobManifest,
 } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";

@@ -1,10 +1,10 @@
 import { rmSync } from "node:fs";
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { GroupMember } from "@conun/sdk/internal/storage";
 import { httpStorage, type ServiceClient } from "@conun/sdk/storage";
 import {
   createStorageService,
-  type GroupMember,
   type GroupOptions,
   type GroupStatus,
   type StorageService,

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { OutputsBundle, WantedReceipt } from "@conun/sdk/internal/storage";
 import {
   bundleTree,
   contentCid,
@@ -8,9 +9,7 @@ import {
   fetchReceipt,
   findKept,
   httpStorage,
-  type OutputsBundle,
   publishJobManifest,
-  type WantedReceipt,
 } from "@conun/sdk/storage";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { type Hex, toHex } from "@conun/vm";

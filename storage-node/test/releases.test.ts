@@ -1,6 +1,6 @@
 import { con, transfer } from "@conun/sdk";
 import { FileService, freeMessage } from "@conun/sdk/internal/pools";
-import { decodeInputsIndex } from "@conun/sdk/storage/parts";
+import { decodeInputsIndex } from "@conun/sdk/internal/storage";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { failsWith } from "../../sdk/test/storage/helpers.ts";

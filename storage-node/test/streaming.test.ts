@@ -1,7 +1,8 @@
 import { setImmediate as nextLoop } from "node:timers/promises";
+import { openFile, outputsHead, readFile, storedRoot } from "@conun/sdk/internal/storage";
 import { bundleTree, encodeOutputsBundle, fetchReceipt, httpStorage, leavesOf } from "@conun/sdk/storage";
-import { openFile, outputsHead, readFile, storedRoot } from "@conun/sdk/storage/parts";
-import { concat, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { decodeOutputsHead } from "../../sdk/src/storage/outputs/head.ts";

@@ -1,5 +1,5 @@
 import { type SpawnOptions, spawn } from "node:child_process";
-import { guard } from "@conun/cli/local";
+import { guard } from "@conun/cli/internal/local";
 import { subgraphError } from "./errors.ts";
 
 /** A program that runs for us. */

@@ -1,6 +1,7 @@
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Address, type Deployment, poolsAddressOf } from "@conun/contracts";
+import type { Address, Deployment } from "@conun/contracts";
+import { poolsAddressOf } from "@conun/contracts/internal";
 import { parse, stringify } from "yaml";
 import { subgraphError } from "./errors.ts";
 

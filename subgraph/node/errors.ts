@@ -1,4 +1,5 @@
-import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
+import { ConunError, exitCode } from "@conun/sdk";
+import type { ErrorTable } from "@conun/sdk/internal";
 
 /** Error codes of what runs the subgraph: exit code, what each means, what to do about it. */
 export const subgraphErrors = {

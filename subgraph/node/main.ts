@@ -1,5 +1,5 @@
 // Starts the local network of `conun dev` together with its subgraph: `pnpm dev:graph`.
-import { run } from "@conun/cli";
+import { run } from "@conun/cli/internal";
 import { startSubgraph } from "./subgraph.ts";
 
 const QUERY = "{ markets { jobCount tasks earned } owners { id stake } }";

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { chownSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { temporaryFolder } from "@conun/cli/local";
+import { temporaryFolder } from "@conun/cli/internal/local";
 import { startChild } from "./child.ts";
 import { freePorts } from "./ports.ts";
 import { findPostgres } from "./programs.ts";

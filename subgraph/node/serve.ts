@@ -1,7 +1,7 @@
 // The index of a network's member, as `conun network start` runs it: its one argument is JSON with `rpc`, `storage`,
 // `port` and `deployment`. It prints a line of JSON when it has caught up, `{ url }`, and `{ why }` when it ends by itself.
 import { once } from "node:events";
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { type SubgraphOptions, startSubgraph } from "./subgraph.ts";
 

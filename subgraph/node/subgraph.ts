@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { temporaryFolder } from "@conun/cli/local";
+import { temporaryFolder } from "@conun/cli/internal/local";
 import type { Deployment } from "@conun/contracts";
 import { headOf } from "./ask.ts";
 import { copySubgraph } from "./copy.ts";

@@ -1,7 +1,8 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Deployment, deployments } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import { deployments } from "@conun/contracts/internal";
 import { expect } from "chai";
 import { parse, stringify } from "yaml";
 import { copySubgraph } from "../node/copy.ts";

@@ -9,13 +9,12 @@ import {
   type HistorySource,
   type Job,
   offerPool,
-  type PastJobs,
-  type Provenance,
   post,
   removePoolMember,
   settle,
 } from "@conun/sdk";
 import { account, disputes, events, job, workers } from "@conun/sdk/history";
+import type { PastJobs, Provenance } from "@conun/sdk/internal";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { deals } from "../../sdk/src/history/answers.ts";

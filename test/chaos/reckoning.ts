@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { iJobMarketAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
 import type { Job, JobState } from "@conun/sdk";
 import { Interface, type Transaction } from "ethers";
 import type { Cafe } from "./cafe.ts";

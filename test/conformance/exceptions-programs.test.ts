@@ -2,7 +2,8 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { WASI } from "node:wasi";
-import { inputRegion, Runner, validate } from "@conun/vm";
+import { inputRegion, Runner } from "@conun/vm";
+import { validate } from "@conun/vm/internal";
 import { expect } from "chai";
 import { bothForms, compareMachine } from "../../vm/test/lib/on-machine.ts";
 import { assemble } from "./text.ts";

@@ -1,4 +1,5 @@
-import { artifactOf, CANCUN_GAS, deployWith, measureGas, whyUnfit, withRoles } from "@conun/contracts/deploy";
+import { deployWith, measureGas } from "@conun/contracts/deploy";
+import { artifactOf, CANCUN_GAS, whyUnfit, withRoles } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { BrowserProvider, ContractFactory } from "ethers";
 import { play, prepare } from "../../bench/dispute/play.ts";

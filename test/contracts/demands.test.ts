@@ -1,18 +1,6 @@
 import { readFile } from "node:fs/promises";
-import {
-  chunkCount,
-  inputRegion,
-  inputRoot,
-  keccak,
-  lower,
-  outputRoot,
-  pin,
-  type ResultLeaf,
-  resultTree,
-  taskPath,
-  tasksRoot,
-  toHex,
-} from "@conun/vm";
+import { inputRegion, inputRoot, lower, outputRoot, pin, type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { chunkCount, keccak, taskPath, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import { KERNEL, prepare } from "../../bench/dispute/play.ts";
 import { type Revealed, reveal } from "../../bench/dispute/result.ts";

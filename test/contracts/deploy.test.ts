@@ -1,14 +1,14 @@
-import { DeploymentInvalidError, deploymentOf, deployments, parseDeployment } from "@conun/contracts";
+import { deploymentOf } from "@conun/contracts";
+import { CHAIN_NAMES, deployLocal } from "@conun/contracts/deploy";
+import { DeploymentInvalidError, deployments, parseDeployment } from "@conun/contracts/internal";
 import {
-  CHAIN_NAMES,
   type ConunParameters,
   DeploymentFailedError,
-  deployLocal,
   httpProvider,
   parametersOf,
   RpcRequestError,
   withRoles,
-} from "@conun/contracts/deploy";
+} from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { JsonRpcProvider } from "ethers";
 import { checkDeployment } from "../../scripts/contracts/check.ts";

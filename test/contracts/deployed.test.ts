@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { startAnvil } from "../lib/anvil.ts";
 import { loadDeployed } from "../lib/deployed.ts";

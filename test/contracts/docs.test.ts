@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { ROLES } from "@conun/contracts/deploy";
+import { ROLES } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { parametersFile, readParameters } from "../../scripts/contracts/files.ts";
 import { at } from "../../scripts/lib/workspace.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { eventTopics, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import { artifactOf } from "@conun/contracts/deploy";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { Interface } from "ethers";
 

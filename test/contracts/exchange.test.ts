@@ -1,5 +1,5 @@
 import { coinExchangeAbi, conunTokenAbi } from "@conun/contracts";
-import { artifactOf, SUPPLY } from "@conun/contracts/deploy";
+import { artifactOf, SUPPLY } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { concat, Interface, MaxUint256, Signature, toQuantity, Wallet, ZeroAddress } from "ethers";
 import * as fc from "fast-check";

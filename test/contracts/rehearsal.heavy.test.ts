@@ -6,11 +6,11 @@ import {
   conunTokenAbi,
   type Deployment,
   jobMarketAbi,
-  parseDeployment,
   tokenSaleAbi,
   X402_ADDRESSES,
 } from "@conun/contracts";
-import { artifactOf } from "@conun/contracts/deploy";
+import { parseDeployment } from "@conun/contracts/internal";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import {
   AbiCoder,

@@ -1,4 +1,4 @@
-import { artifactOf } from "@conun/contracts/deploy";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { dataLength } from "ethers";
 

@@ -5,7 +5,7 @@ import {
   listOf,
   type TakeoverPlan,
   takeoverCalls,
-} from "@conun/contracts/deploy";
+} from "@conun/contracts/internal/deploy";
 import { type Address, con } from "@conun/sdk";
 import { vestedAt } from "@conun/sdk/economy";
 import { expect } from "chai";

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { ASSUMPTIONS } from "./lib/assumptions.ts";

@@ -1,4 +1,5 @@
-import { getTerms, type JobSpec, type Terms } from "@conun/sdk";
+import { getTerms, type JobSpec } from "@conun/sdk";
+import type { Terms } from "@conun/sdk/internal";
 import type { Stage } from "./scenario.ts";
 
 const MILLION = 1_000_000n;

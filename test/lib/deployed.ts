@@ -4,13 +4,8 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import type { Deployment } from "@conun/contracts";
-import {
-  type ConunParameters,
-  deployWith,
-  httpProvider,
-  parametersOf,
-  withInstantBlocks,
-} from "@conun/contracts/deploy";
+import { deployWith } from "@conun/contracts/deploy";
+import { type ConunParameters, httpProvider, parametersOf, withInstantBlocks } from "@conun/contracts/internal/deploy";
 
 type Provider = ReturnType<typeof httpProvider>;
 

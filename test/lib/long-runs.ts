@@ -1,6 +1,8 @@
-import { type Conun, con, getJob, type Job, type JobOptions, type LongRun, type LongRunState } from "@conun/sdk";
+import { type Conun, con, getJob, type Job, type LongRun } from "@conun/sdk";
+import type { JobOptions, LongRunState } from "@conun/sdk/internal";
 import { leavesOf } from "@conun/sdk/storage";
-import { compileProgram, inputRegion, MAX_CHECKPOINT_BYTES, pin, Runner, resumable, toHex } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner, toHex } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, resumable } from "@conun/vm/internal";
 import { expect } from "chai";
 import { localRun } from "../../sdk/src/dispute/recompute.ts";
 import type { JobMaterial } from "../../sdk/src/dispute/source.ts";

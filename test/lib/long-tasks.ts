@@ -1,7 +1,8 @@
 // Tasks with checkpoints, as a user of the command sees them.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { Conun, con, type Hex, type LongRun, type LongRunState } from "@conun/sdk";
+import { Conun, con, type Hex, type LongRun } from "@conun/sdk";
+import type { LongRunState } from "@conun/sdk/internal";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";

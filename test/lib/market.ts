@@ -9,7 +9,7 @@ import {
   httpProvider,
   parametersOf,
   withInstantBlocks,
-} from "@conun/contracts/deploy";
+} from "@conun/contracts/internal/deploy";
 import {
   type Address,
   approve,
@@ -19,14 +19,13 @@ import {
   con,
   createClient,
   type Job,
-  type JobOptions,
-  type MarketEvent,
   setMarketCap,
   signOperator,
   stake,
   toUnits,
   transfer,
 } from "@conun/sdk";
+import type { JobOptions, MarketEvent } from "@conun/sdk/internal";
 import { developmentSigner } from "@conun/sdk/node";
 import { HDNodeWallet } from "ethers";
 import type { Workplace } from "../../cli/src/local/market.ts";

@@ -1,5 +1,6 @@
 import type { Deployment } from "@conun/contracts";
-import { deployLocalPay, payCode } from "@conun/contracts/deploy";
+import { deployLocalPay } from "@conun/contracts/deploy";
+import { payCode } from "@conun/contracts/internal/deploy";
 import { type Address, type Client, createClient, transfer } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { PayContract } from "@conun/sdk/pay";

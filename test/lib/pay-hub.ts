@@ -1,17 +1,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Hub, type HubEvent, type HubOptions, startHub } from "@conun/pay-node";
+import { type Hub, type HubOptions, startHub } from "@conun/pay-node";
+import type { HubEvent } from "@conun/pay-node/internal";
 import { type Address, CON } from "@conun/sdk";
-import {
-  MemoryPayStore,
-  type NewPurseOptions,
-  type NewTillOptions,
-  type PayStore,
-  Purse,
-  Till,
-  tokenContract,
-} from "@conun/sdk/pay";
+import type { PayStore } from "@conun/sdk/internal/pay";
+import { MemoryPayStore, type NewPurseOptions, type NewTillOptions, Purse, Till, tokenContract } from "@conun/sdk/pay";
 import { openPayChain, type PayChain } from "./pay-chain.ts";
 
 export type Account = Awaited<ReturnType<PayChain["account"]>>;

@@ -1,5 +1,6 @@
 import type { Address, Client } from "@conun/sdk";
-import { type ListPayment, PayLists } from "@conun/sdk/pay";
+import type { ListPayment } from "@conun/sdk/internal/pay";
+import { PayLists } from "@conun/sdk/pay";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { dataSlice, id } from "ethers";
 import { openPayChain, type PayChain } from "./pay-chain.ts";

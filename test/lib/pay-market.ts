@@ -2,7 +2,7 @@ import { deployLocalPay } from "@conun/contracts/deploy";
 import { type Address, type Client, createClient } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { PayContract } from "@conun/sdk/pay";
-import type { WorkerModules } from "@conun/worker-node";
+import type { WorkerModules } from "@conun/worker-node/internal";
 import { type HDNodeWallet, Wallet } from "ethers";
 import { type Crew, hireCrew } from "../../cli/src/local/crew.ts";
 import { Market } from "./market.ts";

@@ -1,5 +1,6 @@
 // All that is signed for the contracts of payments, written down apart from the SDK and from x402's packages.
-import { type Address, payAddressesOf, X402_ADDRESSES as X402 } from "@conun/contracts";
+import { type Address, X402_ADDRESSES as X402 } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
 import { AbiCoder, id, keccak256, MaxUint256, Signature, TypedDataEncoder, type Wallet, ZeroAddress } from "ethers";
 
 type Hex = `0x${string}`;

@@ -1,4 +1,4 @@
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { coinsPerConOf, REFERENCE_PRICE } from "../../sdk/src/protocol/network-prices.ts";
 import { NOBODY, ZERO_HASH } from "../../sdk/src/protocol/primitives.ts";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";

@@ -1,4 +1,4 @@
-import type { ChainParameters, GameParameters } from "@conun/contracts/deploy";
+import type { ChainParameters, GameParameters } from "@conun/contracts/internal/deploy";
 import { type Conun, getAccount, getJob, type Job, type Settled } from "@conun/sdk";
 import { expect } from "chai";
 import type { Hardfork } from "./hardfork.ts";

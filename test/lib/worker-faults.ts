@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { filePassword, loadDeployment, unlockKeystore } from "@conun/sdk/node";
-import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node";
+import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node/internal";
 import { firstHalf } from "../../cli/src/local/forger.ts";
 import { isRepeatable, type Task } from "../../worker-node/src/runtime/execute.ts";
 import { Duties } from "../../worker-node/src/services/duties/duties.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import type { Address } from "@conun/sdk";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
-import type { WorkerStatus } from "@conun/worker-node";
+import type { WorkerStatus } from "@conun/worker-node/internal";
 import type { HDNodeWallet } from "ethers";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { type Program, start } from "./process.ts";

@@ -1,7 +1,7 @@
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Member } from "@conun/network-node";
+import type { Member } from "@conun/network-node/internal";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { accessResponses } from "../../scripts/released/http/validator.ts";

@@ -11,9 +11,9 @@ import {
   type Hex,
   type JobId,
   type JobState,
-  type MarketEvent,
   watchMarketEvents,
 } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { type Conun, filePassword, unlockKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
 import { tellChallenge } from "../../cli/src/commands/dispute/challenge.ts";

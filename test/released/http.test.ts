@@ -1,4 +1,4 @@
-import { type Path, ROUTES } from "@conun/sdk/pay/parts";
+import { type Path, ROUTES } from "@conun/sdk/internal/pay";
 import { expect } from "chai";
 import { ROOT } from "../../scripts/lib/workspace.ts";
 import { type HttpOffer, httpOf } from "../../scripts/released/http/http.ts";

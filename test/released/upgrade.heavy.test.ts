@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import * as node from "@conun/network-node";
+import * as node from "@conun/network-node/internal";
 import { con } from "@conun/sdk";
 import { Conun, conunPaths, openNetwork } from "@conun/sdk/node";
 import { expect } from "chai";

@@ -3,8 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseDeployment, withUpgrades } from "@conun/contracts";
-import { artifactOf, deployUpgrade, isUpToDate, upgradeDecision, upgradeFault } from "@conun/contracts/deploy";
+import { listen } from "@conun/cli-kit/internal";
+import { parseDeployment, withUpgrades } from "@conun/contracts/internal";
+import { artifactOf, deployUpgrade, isUpToDate, upgradeDecision, upgradeFault } from "@conun/contracts/internal/deploy";
 import {
   con,
   createClient,
@@ -20,8 +21,8 @@ import {
 } from "@conun/sdk";
 import { Conun, developmentSigner, filePassword, writeKeystore } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
-import { createWorker } from "@conun/worker-node";
-import { deposit, employ, listen, moveStake, planStakeMove } from "@conun/worker-node/cli";
+import { createWorker } from "@conun/worker-node/internal";
+import { deposit, employ, moveStake, planStakeMove } from "@conun/worker-node/internal/cli";
 import { expect } from "chai";
 import { Contract, JsonRpcProvider } from "ethers";
 import { pino } from "pino";

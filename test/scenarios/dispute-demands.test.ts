@@ -6,22 +6,18 @@ import {
   challengeAfter,
   closeDemand,
   con,
-  type Demand,
-  type DisputeEvent,
   demandAfter,
   demandChunk,
   demandId,
-  type Game,
   getAssignment,
   getDemandStatus,
   getDisputeEvents,
   type Hex,
-  type SearchStep,
-  type ShownPath,
   searchWithheld,
   shownPath,
   timeoutDemand,
 } from "@conun/sdk";
+import type { Demand, DisputeEvent, Game, SearchStep, ShownPath } from "@conun/sdk/internal";
 import { resultTree } from "@conun/vm";
 import { expect } from "chai";
 import { randomBytes } from "ethers";

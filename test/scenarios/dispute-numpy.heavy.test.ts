@@ -1,7 +1,7 @@
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { con } from "@conun/sdk";
 import { buildProgram } from "@conun/sdk/node";
-import { CHUNK_BYTES } from "@conun/vm";
+import { CHUNK_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import { accuseByHand, stranger } from "../lib/dispute/affair.ts";
 import { endOf, expectWhole } from "../lib/dispute/money.ts";

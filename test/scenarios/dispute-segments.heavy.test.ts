@@ -1,9 +1,10 @@
 // The numpy engine with checkpoints is the largest program that the machine runs.
 import { join } from "node:path";
-import { parametersOf } from "@conun/contracts/deploy";
-import { con, type Job, type JobOptions } from "@conun/sdk";
+import { parametersOf } from "@conun/contracts/internal/deploy";
+import { con, type Job } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import { buildProgram } from "@conun/sdk/node";
-import { hasResumeSeed, isSuspended, leastSegmentSteps, MAX_CHECKPOINT_BYTES, resumable } from "@conun/vm";
+import { hasResumeSeed, isSuspended, leastSegmentSteps, MAX_CHECKPOINT_BYTES, resumable } from "@conun/vm/internal";
 import { expect } from "chai";
 import { accuseByHand, begun, stranger } from "../lib/dispute/affair.ts";
 import { Hand, say } from "../lib/dispute/hand.ts";

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ALLOCATIONS, deployLocalEconomy, SALE_CON } from "@conun/contracts/deploy";
+import { deployLocalEconomy } from "@conun/contracts/deploy";
+import { ALLOCATIONS, SALE_CON } from "@conun/contracts/internal/deploy";
 import {
   type Address,
   type Client,
-  type ClientDeployment,
   claimReward,
   con,
   getBalance,
@@ -21,7 +21,6 @@ import {
   collectProceeds,
   delegate,
   donate,
-  encodeCall,
   formatSalePermit,
   getHolding,
   getProject,
@@ -45,6 +44,8 @@ import {
   vestedAt,
   vetoProposal,
 } from "@conun/sdk/economy";
+import type { ClientDeployment } from "@conun/sdk/internal";
+import { encodeCall } from "@conun/sdk/internal/economy";
 import { windowSeconds } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";

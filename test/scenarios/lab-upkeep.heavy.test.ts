@@ -1,8 +1,8 @@
 // What lab.heavy.test.ts leaves out for its cost: Python images, the other front ends, and an upgrade of the market.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { deployUpgrade } from "@conun/contracts/deploy";
-import { upgradeMotion } from "@conun/network-node";
+import { deployUpgrade } from "@conun/contracts/internal/deploy";
+import { upgradeMotion } from "@conun/network-node/internal";
 import { expect } from "chai";
 import { cast } from "../../cli/src/commands/network/votes/cast.ts";
 import { connectVoter } from "../../cli/src/commands/network/votes/voter.ts";

@@ -3,15 +3,8 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Conun, con, Job, transfer } from "@conun/sdk";
 import { httpStorage, publishInputs, publishJobManifest } from "@conun/sdk/storage";
-import {
-  checkpointParts,
-  inputRoot,
-  MAX_CHECKPOINT_BYTES,
-  parseInputRegion,
-  resumeInput,
-  toBytes,
-  toHex,
-} from "@conun/vm";
+import { inputRoot, toHex } from "@conun/vm";
+import { checkpointParts, MAX_CHECKPOINT_BYTES, parseInputRegion, resumeInput, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import { TypedDataEncoder, Wallet } from "ethers";
 import { at } from "../../scripts/lib/workspace.ts";

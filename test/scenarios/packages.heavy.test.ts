@@ -28,9 +28,8 @@ import { deployWith } from "@conun/contracts/deploy";
 import { type Hex, jobIdOf } from "@conun/sdk";
 import { createStorageService, HeliaStorage } from "@conun/storage-node";
 import { createPool } from "@conun/vm/pool";
-import { createWorker } from "@conun/worker-node";
 
-export const parts = [deploymentOf, deployWith, jobIdOf, createStorageService, HeliaStorage, createPool, createWorker];
+export const parts = [deploymentOf, deployWith, jobIdOf, createStorageService, HeliaStorage, createPool];
 export const id: Hex = "0x00";
 `;
 

@@ -1,13 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Job, LoadedProgram, TaskInput } from "@conun/sdk";
+import type { Job, LoadedProgram } from "@conun/sdk";
 import { addPoolMember, con, createPool, getPoolWorkers, isPrivate, setWorkerProfile } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { Conun, filePassword, writeKeystore } from "@conun/sdk/node";
 import { accountKeyOf, PrivateJob } from "@conun/sdk/private";
 import { decodeExtension, encodeExtension } from "@conun/sdk/protocol";
 import { fetchJobManifest, httpStorage, publishJobManifest, publishProgram } from "@conun/sdk/storage";
-import { parseInputRegion, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { parseInputRegion, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import type { HDNodeWallet } from "ethers";
 import { whyNoGraphNode } from "../../subgraph/node/programs.ts";

@@ -1,7 +1,8 @@
 // One trusted lab for a series of scenarios, whose machines record each task that they start.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { con, type JobOptions, transfer } from "@conun/sdk";
+import { con, transfer } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import { Conun } from "@conun/sdk/node";
 import { POOL } from "../guarantees/lib/network.ts";
 import { PRIMES } from "../lib/default-market.ts";

@@ -1,13 +1,6 @@
 // One job of a trusted lab, as its requester, the machines, the mailbox and the chain see it.
-import {
-  type Conun,
-  type Job,
-  type RunEvent,
-  type RunPolicy,
-  type RunSummary,
-  runJob,
-  type TaskResult,
-} from "@conun/sdk";
+import { type Conun, type Job, type RunSummary, runJob, type TaskResult } from "@conun/sdk";
+import type { RunEvent, RunPolicy } from "@conun/sdk/internal";
 import { expect } from "chai";
 import type { MarketLogEvent } from "../lib/simulation/market-log.ts";
 import { outputOf } from "../lib/simulation/waiting-program.ts";

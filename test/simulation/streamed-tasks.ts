@@ -1,6 +1,7 @@
 // One task stream of a trusted lab, as its requester, the machines and the chain see it.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Conun, StreamOptions, StreamResult, TaskStream } from "@conun/sdk/node";
+import type { StreamResult } from "@conun/sdk/internal/node";
+import type { Conun, StreamOptions, TaskStream } from "@conun/sdk/node";
 import { expect } from "chai";
 import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
 import type { TaskStart } from "./leased-job.ts";

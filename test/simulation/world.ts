@@ -2,7 +2,7 @@
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { addPoolMember, type Conun, con, createPool } from "@conun/sdk";
 import { waitForPoolWorkers } from "../../cli/src/local/pool-ready.ts";
 import { POOL } from "../guarantees/lib/network.ts";

@@ -1,16 +1,6 @@
 import { readFile } from "node:fs/promises";
-import {
-  compileProgram,
-  FastMachine,
-  inputRegion,
-  lower,
-  outputRoot,
-  pin,
-  programId,
-  Runner,
-  resultLeafHash,
-  toHex,
-} from "@conun/vm";
+import { compileProgram, FastMachine, inputRegion, lower, outputRoot, pin, programId, Runner, toHex } from "@conun/vm";
+import { resultLeafHash } from "@conun/vm/internal";
 import { expect } from "chai";
 import { build } from "esbuild";
 import { browsers, runInBrowser } from "../../test/lib/browsers.ts";
@@ -48,7 +38,8 @@ function stateRoot(pinned: Uint8Array, stdin: Uint8Array): string {
 }
 
 const BUNDLE = `
-  import { compileProgramAsync, FastMachine, inputRegion, lower, outputRoot, pin, programId, Runner, resultLeafHash, toBytes, toHex, validate } from "../src/index.ts";
+  import { compileProgramAsync, FastMachine, inputRegion, lower, outputRoot, pin, programId, Runner, toHex } from "../src/index.ts";
+import { resultLeafHash, toBytes, validate } from "../src/internal.ts";
 
   export async function main() {
     const found = {};

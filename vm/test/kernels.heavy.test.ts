@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { compileProgram, inputRegion, linkUnmetered, pin, Runner, toHex } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner, toHex } from "@conun/vm";
+import { linkUnmetered } from "@conun/vm/internal";
 import { expect } from "chai";
 import { buildKernel, kernelNames, programNames, readKernel } from "../../bench/kernels/build.ts";
 import { buildSmallKernel, readSmallKernel, smallKernelNames } from "../../bench/kernels/small.ts";

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { compileProgram, inputRegion, pin, Runner, trapName, validate } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
+import { trapName, validate } from "@conun/vm/internal";
 import { expect } from "chai";
 
 const TOOLCHAINS = ["c", "cpp", "rust", "zig", "assemblyscript", "emscripten"];

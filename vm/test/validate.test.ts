@@ -1,4 +1,5 @@
-import { ProgramRefused, pin, VmError, validate } from "@conun/vm";
+import { pin } from "@conun/vm";
+import { ProgramRefused, VmError, validate } from "@conun/vm/internal";
 import { expect } from "chai";
 import wabtFactory from "wabt";
 import { MAX_BODY_BYTES, MAX_MODULE_BYTES, MAX_NESTING } from "../src/wasm/limits.ts";

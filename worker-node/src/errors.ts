@@ -1,5 +1,6 @@
-import { commandErrors, configInvalid, errorsOf } from "@conun/cli-kit";
-import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
+import { commandErrors, configInvalid, errorsOf } from "@conun/cli-kit/internal";
+import { ConunError, exitCode } from "@conun/sdk";
+import type { ErrorTable } from "@conun/sdk/internal";
 
 /** How a worker is ended without a loss. */
 export const WIND_DOWN =

@@ -1,4 +1,4 @@
-import { asTypedHere } from "@conun/cli-kit";
+import { asTypedHere } from "@conun/cli-kit/internal";
 import { type Logger, pino } from "pino";
 
 /**

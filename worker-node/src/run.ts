@@ -1,4 +1,4 @@
-import { runProgram } from "@conun/cli-kit";
+import { runProgram } from "@conun/cli-kit/internal";
 import { createProgram } from "./commands/program.ts";
 import { workerError } from "./errors.ts";
 import { runInWindow } from "./windows/own-window.ts";

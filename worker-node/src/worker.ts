@@ -1,7 +1,7 @@
-import type { Address, ClientDeployment, Hex, RpcSource } from "@conun/sdk";
-import type { NetworkMember } from "@conun/sdk/members";
-import type { NetworkMoney } from "@conun/sdk/protocol";
-import type { Pool, PoolOptions } from "@conun/vm/pool";
+import type { Address, Hex } from "@conun/sdk";
+import type { ClientDeployment, NetworkMember, NetworkMoney, RpcSource } from "@conun/sdk/internal";
+import type { Pool } from "@conun/vm/internal/pool";
+import type { PoolOptions } from "@conun/vm/pool";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import type { ConfigInput } from "./config/schema.ts";

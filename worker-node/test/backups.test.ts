@@ -1,7 +1,7 @@
 import { close, con, getAccount, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
 import { sendHeartbeat } from "@conun/sdk/internal/pools";
 import { encodeExtension } from "@conun/sdk/protocol";
-import { resumable } from "@conun/vm";
+import { resumable } from "@conun/vm/internal";
 import { expect } from "chai";
 import { pino } from "pino";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

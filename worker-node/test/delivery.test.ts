@@ -9,12 +9,11 @@ import {
   getBalance,
   type Hex,
   type Job,
-  type JobOptions,
-  type MarketEvent,
   NOBODY,
   reveal,
   ZERO_HASH,
 } from "@conun/sdk";
+import type { JobOptions, MarketEvent } from "@conun/sdk/internal";
 import { keeperOf } from "@conun/sdk/protocol";
 import { bundleTree, contentCid, fetchReceipt, httpStorage, publishOutputs } from "@conun/sdk/storage";
 import { createStorageService, type StorageService } from "@conun/storage-node";

@@ -1,4 +1,4 @@
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { CON, Conun, con, getJobState } from "@conun/sdk";
 import { windowSeconds } from "@conun/sdk/protocol";
 import { expect } from "chai";

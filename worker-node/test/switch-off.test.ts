@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { close, formatCon, fromUnits, getJobState, toUnits } from "@conun/sdk";
 import { saveNetwork } from "@conun/sdk/node";
-import { resumable } from "@conun/vm";
+import { resumable } from "@conun/vm/internal";
 import { expect } from "chai";
 import { type Program, start } from "../../test/lib/process.ts";
 import { mixer, mixerInput, TURNS_A_SECOND } from "../../test/lib/programs.ts";

@@ -1,5 +1,5 @@
 import { timedSeedAbi } from "@conun/contracts";
-import { resolverDecision } from "@conun/contracts/deploy";
+import { resolverDecision } from "@conun/contracts/internal/deploy";
 import { claim, commit, con, createClient, getJobState, type Hex, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { Contract, id, toQuantity, ZeroHash } from "ethers";

@@ -1,4 +1,4 @@
-import { iJobMarketAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
 import { getJobState } from "@conun/sdk";
 import { expect } from "chai";
 import { Interface } from "ethers";

@@ -1,4 +1,4 @@
-import type { DisputeSource } from "@conun/sdk";
+import type { DisputeSource } from "@conun/sdk/internal";
 import type { Computed, Computer } from "./computer.ts";
 
 type Run = NonNullable<DisputeSource["run"]>;

@@ -1,4 +1,5 @@
-import type { TaskLimits, TraceEnd } from "@conun/vm";
+import type { TaskLimits } from "@conun/vm";
+import type { TraceEnd } from "@conun/vm/internal";
 
 /** What a page asks of the worker that goes through the steps of tasks; each question has a number, and one answer. */
 export type TraceQuestion = { readonly number: number; readonly trace: number } & (

@@ -1,6 +1,7 @@
 /** The page worker that goes through the steps of tasks, for games about their results. */
 import "../older.ts";
-import { lower, pin, TaskTrace } from "@conun/vm";
+import { lower, pin } from "@conun/vm";
+import { TaskTrace } from "@conun/vm/internal";
 import type { TraceAnswer, TraceQuestion } from "./trace-messages.ts";
 
 const traces = new Map<number, TaskTrace>();

@@ -1,5 +1,5 @@
-import type { DisputeSource, StepTrace } from "@conun/sdk";
-import type { TraceEnd } from "@conun/vm";
+import type { DisputeSource, StepTrace } from "@conun/sdk/internal";
+import type { TraceEnd } from "@conun/vm/internal";
 import type { TraceAnswer, TraceQuestion } from "./trace-messages.ts";
 
 type Asked = TraceQuestion extends infer One ? (One extends unknown ? Omit<One, "number" | "trace"> : never) : never;

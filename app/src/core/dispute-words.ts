@@ -1,4 +1,4 @@
-import type { Dispute, Subject } from "@conun/sdk/history";
+import type { Dispute, Subject } from "@conun/sdk/internal";
 import { ROUND_PARTS } from "@conun/sdk/protocol";
 import { disputeWords as t } from "../text/dispute.ts";
 import { numberOf, wholeNumber } from "./format.ts";

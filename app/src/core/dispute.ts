@@ -1,5 +1,4 @@
-import type { GameState } from "@conun/sdk/dispute";
-import type { Dispute } from "@conun/sdk/history";
+import type { Dispute, GameState } from "@conun/sdk/internal";
 import { ROUND_PARTS } from "@conun/sdk/protocol";
 
 /** Steps in which the machine's traces are counted. */

@@ -1,5 +1,6 @@
-import type { CheckProgress, RunSummary, WrongResult } from "@conun/sdk";
+import type { RunSummary } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
+import type { CheckProgress, WrongResult } from "@conun/sdk/internal";
 import type { CellState } from "./cells.ts";
 import type { Ended, Output } from "./outputs.ts";
 

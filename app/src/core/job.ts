@@ -1,4 +1,5 @@
-import type { Batch, Budget, JobView } from "@conun/sdk/history";
+import type { JobView } from "@conun/sdk/history";
+import type { Batch, Budget } from "@conun/sdk/internal";
 import { isHeld } from "@conun/sdk/protocol";
 import { CELL_STATES, type CellState } from "./cells.ts";
 

@@ -1,4 +1,4 @@
-import type { JobRow } from "@conun/sdk/history";
+import type { JobRow } from "@conun/sdk/internal";
 import type { CellState } from "./cells.ts";
 
 /** Which jobs are listed. */

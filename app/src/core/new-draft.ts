@@ -1,4 +1,4 @@
-import type { RowForm } from "@conun/sdk/tables";
+import type { RowForm } from "@conun/sdk/internal";
 
 /** A file that somebody brought, by its path where it came in a folder. */
 export interface Brought {

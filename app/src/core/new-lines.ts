@@ -1,4 +1,4 @@
-import { encodingOf } from "@conun/sdk/scripts";
+import { encodingOf } from "@conun/sdk/internal/scripts";
 
 /** A file is no text, so that it has no lines. */
 export class NoText extends Error {

@@ -1,4 +1,5 @@
-import { type LikelySecret, SCANNED_BYTES, SecretScan } from "@conun/sdk/scripts";
+import type { LikelySecret } from "@conun/sdk/internal/scripts";
+import { SCANNED_BYTES, SecretScan } from "@conun/sdk/scripts";
 import type { Draft, Inputs } from "./new-draft.ts";
 
 /** Data files, and input files, whose content is searched. The scan runs after every edit. All names are checked. */

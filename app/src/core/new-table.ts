@@ -1,13 +1,5 @@
-import {
-  type RowForm,
-  rowWriter,
-  type SummaryLines,
-  TableError,
-  type TableHead,
-  tableHead,
-  tableRecords,
-  type WrittenRecord,
-} from "@conun/sdk/tables";
+import type { RowForm, SummaryLines, TableHead, WrittenRecord } from "@conun/sdk/internal";
+import { rowWriter, TableError, tableHead, tableRecords } from "@conun/sdk/tables";
 import type { TableWishes } from "./new-draft.ts";
 import { linesOf } from "./new-lines.ts";
 

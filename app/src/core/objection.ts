@@ -1,6 +1,6 @@
 import type { Address, AssignmentRef, Hex, JobId } from "@conun/sdk";
-import type { Ending } from "@conun/sdk/dispute";
 import type { JobView } from "@conun/sdk/history";
+import type { Ending } from "@conun/sdk/internal";
 
 /** CON that somebody gets for a refuted result, once a quarantine is over. */
 export interface Reward {

@@ -1,5 +1,5 @@
 import type { TriedTask } from "@conun/sdk";
-import type { RowForm } from "@conun/sdk/tables";
+import type { RowForm } from "@conun/sdk/internal";
 import type { Inputs } from "./new-draft.ts";
 import { columnsOf } from "./new-table.ts";
 

@@ -8,7 +8,7 @@ import {
   unusedName,
   withAllowedNames,
 } from "@conun/vm/internal";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { type Caveat, suffixOf } from "./caveats.ts";
 import { contentOf } from "./outputs.ts";
 

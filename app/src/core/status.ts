@@ -1,5 +1,5 @@
+import type { UserUsage } from "@conun/sdk/internal";
 import type { NetworkStatus, QueuedJob } from "@conun/sdk/internal/status";
-import type { UserUsage } from "@conun/sdk/protocol";
 
 const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 

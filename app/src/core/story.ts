@@ -1,4 +1,5 @@
-import type { Explanation, MarketEvent } from "@conun/sdk";
+import type { Explanation } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { fromUnits } from "@conun/sdk/protocol";
 import type { CellState } from "./cells.ts";
 

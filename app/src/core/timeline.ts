@@ -1,4 +1,5 @@
-import type { Attempt, JobView } from "@conun/sdk/history";
+import type { JobView } from "@conun/sdk/history";
+import type { Attempt } from "@conun/sdk/internal";
 
 /** The kinds of attempts that the timeline tells apart, in drawing order: later ones cover earlier ones. */
 export const BAR_KINDS = [

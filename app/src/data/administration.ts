@@ -1,3 +1,4 @@
+import type { UsageReport, UserUsage } from "@conun/sdk/internal";
 import {
   type Decision,
   type DecisionAnswer,
@@ -5,7 +6,6 @@ import {
   getDirectory,
   sendDecision,
 } from "@conun/sdk/internal/pools";
-import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
 import { refusalWords } from "../text/administration.ts";
 import { chainClient } from "./client.ts";
 import { servingValidator } from "./invitation.ts";

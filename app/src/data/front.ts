@@ -1,4 +1,5 @@
-import { type Course, course as courseAt, work } from "@conun/sdk/history";
+import { course as courseAt, work } from "@conun/sdk/history";
+import type { Course } from "@conun/sdk/internal";
 import type { CellState } from "../core/cells.ts";
 import type { Market } from "../core/front/market.ts";
 import { setClock } from "./head.ts";

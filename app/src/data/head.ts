@@ -1,5 +1,5 @@
 import type { Hex } from "@conun/sdk";
-import { accessHeaders } from "@conun/sdk/members";
+import { accessHeaders } from "@conun/sdk/internal";
 import { SLACK } from "../core/clock.ts";
 import { type Network, network } from "./network.ts";
 import { chainTime, forgetClock, sawBlock } from "./now.ts";

@@ -1,4 +1,4 @@
-import { accessHeaders } from "@conun/sdk/members";
+import { accessHeaders } from "@conun/sdk/internal";
 import type { Network } from "./network.ts";
 
 /** Somebody whom pages ask. */

@@ -1,4 +1,5 @@
-import { Chronicle, type Question, type Told } from "@conun/sdk/history";
+import { Chronicle, type Question } from "@conun/sdk/history";
+import type { Told } from "@conun/sdk/internal";
 import { signal as state } from "@preact/signals";
 import { blockAt, newestBlock } from "./head.ts";
 import { type Network, network } from "./network.ts";

@@ -1,4 +1,5 @@
-import type { Address, AllotmentId, Client, JobSpec, PastJob } from "@conun/sdk";
+import type { Address, AllotmentId, Client, JobSpec } from "@conun/sdk";
+import type { PastJob } from "@conun/sdk/internal";
 import type { Deposit, Holdings, JobMoney } from "../core/holdings.ts";
 import { reader } from "./conun.ts";
 import { either, graph } from "./graph.ts";

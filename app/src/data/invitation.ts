@@ -1,4 +1,4 @@
-import { useInvitation } from "@conun/sdk/members";
+import { useInvitation } from "@conun/sdk/internal";
 import { createStore, get, set } from "idb-keyval";
 import { decrypt, type Encrypted, encrypt } from "../browser/cipher.ts";
 import { remembered } from "../browser/remembered.ts";

@@ -1,5 +1,6 @@
-import { type RunEvent, runJob, type TaskResult, type TriedTask } from "@conun/sdk";
+import { runJob, type TaskResult, type TriedTask } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
+import type { RunEvent } from "@conun/sdk/internal";
 import { Computer } from "../compute/computer.ts";
 import { runOn } from "../compute/run-task.ts";
 import { type Findings, withLies } from "../core/findings.ts";

@@ -1,5 +1,6 @@
-import type { StoredTask, TaskResult } from "@conun/sdk";
+import type { TaskResult } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
+import type { StoredTask } from "@conun/sdk/internal";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { CellState } from "../core/cells.ts";

@@ -1,4 +1,4 @@
-import type { JobNews, JobRow, JobsPage, NewsQuestion } from "@conun/sdk/history";
+import type { JobNews, JobRow, JobsPage, NewsQuestion } from "@conun/sdk/internal";
 import { signal } from "@preact/signals";
 import { isListed, type JobsFilter, withJobs } from "../core/jobs.ts";
 import { chainTime } from "./now.ts";

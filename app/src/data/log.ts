@@ -1,4 +1,4 @@
-import type { LoggedEvent } from "@conun/sdk/history";
+import type { LoggedEvent } from "@conun/sdk/internal";
 import { chronicle } from "./history.ts";
 
 const log = async (signal: AbortSignal) => (await chronicle().chain()).log(signal);

@@ -1,4 +1,5 @@
-import { followMembers, type MemberStatus, memberStatus, type NetworkMember, servicesOf } from "@conun/sdk/members";
+import type { MemberStatus, NetworkMember } from "@conun/sdk/internal";
+import { followMembers, memberStatus, servicesOf } from "@conun/sdk/members";
 import { chainClient } from "./client.ts";
 import type { Network } from "./network.ts";
 

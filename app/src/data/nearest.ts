@@ -1,5 +1,7 @@
-import { type Deployment, withUpgrades } from "@conun/contracts";
-import { findNetwork, type KnownNetwork, memberUrl, reachableMembers, upgradesIn } from "@conun/sdk/members";
+import type { Deployment } from "@conun/contracts";
+import { withUpgrades } from "@conun/contracts/internal";
+import type { KnownNetwork } from "@conun/sdk/internal";
+import { findNetwork, memberUrl, reachableMembers, upgradesIn } from "@conun/sdk/members";
 
 /** What counts here of a network in `networks.json`. */
 interface Listed {

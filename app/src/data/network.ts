@@ -1,5 +1,5 @@
-import type { ClientDeployment } from "@conun/sdk";
-import { accessHeaders, type NetworkMember } from "@conun/sdk/members";
+import type { ClientDeployment } from "@conun/sdk/internal";
+import { accessHeaders, type NetworkMember } from "@conun/sdk/internal";
 import { accessRefusalIn } from "@conun/sdk/protocol";
 import { signal } from "@preact/signals";
 import { remembered } from "../browser/remembered.ts";

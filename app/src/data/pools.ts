@@ -1,12 +1,5 @@
-import {
-  type Address,
-  getPoolMembers,
-  getPoolWorkers,
-  hasPools,
-  listPools,
-  type Pool,
-  type PoolWorker,
-} from "@conun/sdk";
+import { type Address, getPoolMembers, getPoolWorkers, hasPools, listPools } from "@conun/sdk";
+import type { Pool, PoolWorker } from "@conun/sdk/internal";
 import { chainClient } from "./client.ts";
 
 /** Pools that one page lists. */

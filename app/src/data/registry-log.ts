@@ -1,4 +1,5 @@
-import type { Client, EventReader, RegistryEvent, RegistryEventFilter } from "@conun/sdk";
+import type { Client, EventReader } from "@conun/sdk";
+import type { RegistryEvent, RegistryEventFilter } from "@conun/sdk/internal";
 
 /** What the registry said, and where reading stands. */
 interface Told {

@@ -1,5 +1,5 @@
-import { parseInputRegion } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
+import { parseInputRegion } from "@conun/vm/internal";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { decidingStep, type Replay, type Shown, shown } from "../core/dispute-evidence.ts";
 import { contentOf } from "../core/outputs.ts";
 import { reader } from "./conun.ts";

@@ -1,4 +1,4 @@
-import type { FeeShares } from "@conun/sdk/economy";
+import type { FeeShares } from "@conun/sdk/internal/economy";
 import { reader } from "./conun.ts";
 
 /** What can be changed on the network that is looked at, by whom, and how long before everybody is told. */

@@ -1,6 +1,6 @@
+import type { UsageReport } from "@conun/sdk/internal";
 import { type NetworkStatus, type QueuedJob, StatusReader } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
-import type { UsageReport } from "@conun/sdk/protocol";
 import { chainClient } from "./client.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";

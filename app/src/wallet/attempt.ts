@@ -1,4 +1,5 @@
-import type { Conun, TxStatusEvent } from "@conun/sdk";
+import type { Conun } from "@conun/sdk";
+import type { TxStatusEvent } from "@conun/sdk/internal";
 import { watchSending } from "./connected.ts";
 import { connection } from "./connection.ts";
 import { Failure, inWords } from "./failure.ts";

@@ -1,4 +1,5 @@
-import type { Conun, TxStatusEvent } from "@conun/sdk";
+import type { Conun } from "@conun/sdk";
+import type { TxStatusEvent } from "@conun/sdk/internal";
 import { connect } from "../data/conun.ts";
 import { network } from "../data/network.ts";
 import { introduced, usedWallet } from "./browser.ts";

@@ -1,4 +1,4 @@
-import type { TxStatusEvent } from "@conun/sdk";
+import type { TxStatusEvent } from "@conun/sdk/internal";
 
 /** What became of the money, as far as it is known. */
 export type Outcome = "notSent" | "partly" | "refused" | "perhapsSent";

@@ -1,4 +1,5 @@
-import { compileProgram, inputRegion, outputRoot, pin, Runner, resultLeafHash, toHex } from "@conun/vm";
+import { compileProgram, inputRegion, outputRoot, pin, Runner, toHex } from "@conun/vm";
+import { resultLeafHash } from "@conun/vm/internal";
 import { expect } from "chai";
 import { grammarProgram } from "../../../vm/test/fuzz/grammar.ts";
 import { Random } from "../../../vm/test/fuzz/random.ts";

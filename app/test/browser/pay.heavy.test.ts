@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
+import { type Serving, serveApp } from "@conun/cli-kit/internal";
 import { type Address, con, createClient, transfer } from "@conun/sdk";
+import type { PayStore } from "@conun/sdk/internal/pay";
 import { developmentSigner } from "@conun/sdk/node";
-import { getPayCode, getPayToken, MemoryPayStore, type PayStore } from "@conun/sdk/pay";
-import { type Serving, serveApp } from "@conun/worker-node/cli";
+import { getPayCode, getPayToken, MemoryPayStore } from "@conun/sdk/pay";
 import { expect } from "chai";
 import { encryptKeystoreJsonSync } from "ethers";
 import type { Locator, Page } from "playwright-core";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Conun, con, type Hex } from "@conun/sdk";
-import type { WorkerModules } from "@conun/worker-node";
+import type { WorkerModules } from "@conun/worker-node/internal";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Page } from "playwright-core";

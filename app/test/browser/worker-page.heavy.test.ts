@@ -1,9 +1,10 @@
 import { existsSync, mkdtempDisposableSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import { type Address, Conun, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
-import { keystoreAddress, type NetworkDefinition, saveNetwork } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
+import { keystoreAddress, saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
 import { until } from "../../../test/lib/until.ts";

@@ -1,4 +1,5 @@
-import { outputRoot, resultLeafHash, toBytes, toHex } from "@conun/vm";
+import { outputRoot, toHex } from "@conun/vm";
+import { resultLeafHash, toBytes } from "@conun/vm/internal";
 import { Computer, ComputerError } from "../../src/compute/computer.ts";
 
 /** A program and the inputs that it is run with, as text that can be sent to a browser. */

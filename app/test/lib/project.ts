@@ -1,5 +1,6 @@
 import { type Address, createClient, type Hex } from "@conun/sdk";
-import { donate, encodeCall, registerProject, setMember } from "@conun/sdk/economy";
+import { donate, registerProject, setMember } from "@conun/sdk/economy";
+import { encodeCall } from "@conun/sdk/internal/economy";
 import { JsonRpcProvider } from "ethers";
 import type { LocalMarket } from "../../../cli/src/local/market.ts";
 

@@ -5,7 +5,7 @@ import { deployLocalPay } from "@conun/contracts/deploy";
 import { type Address, con, createClient, getBalance, getJobState } from "@conun/sdk";
 import { countAudits } from "@conun/sdk/internal/status";
 import { createPool } from "@conun/vm/pool";
-import { createWorker } from "@conun/worker-node";
+import { createWorker } from "@conun/worker-node/internal";
 import { sum } from "../../../sdk/src/protocol/amounts.ts";
 import { setStride } from "../../../test/lib/simulation/clock.ts";
 import { Machine } from "../../../test/lib/simulation/machine.ts";

@@ -1,6 +1,8 @@
 // A model of the market, with as much work as a coordinator can take. Audits and confirmations go to another coordinator. The
 // colluders challenge every forgery that was revealed and not covered by an accomplice's audit, and get the whole reward.
-import { type AssignmentState, con, type Hex } from "@conun/sdk";
+
+import { con, type Hex } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { sum } from "@conun/sdk/internal";
 import { lessShare } from "../../../worker-node/src/fleet/public/pay/balance.ts";
 import type { Task } from "../../../worker-node/src/runtime/execute.ts";

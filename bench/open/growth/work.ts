@@ -1,6 +1,6 @@
 // The jobs, as the real planner makes them with default options. So many tasks make a network busy.
 import { expectedWindow, type JobSpec } from "@conun/sdk";
-import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm/internal";
 import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 import { segmentSeconds } from "../../../sdk/src/requester/plan/lengths.ts";
 import { OWN, planOn, tasksOf } from "../../../test/lib/planned-chains.ts";

@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { roughAmount, roughCon, untilAborted } from "@conun/cli-kit";
+import { roughAmount, roughCon, untilAborted } from "@conun/cli-kit/internal";
 import { type Address, con, createClient, type JobState, type Solvency } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
-import type { Worker } from "@conun/worker-node";
+import type { Worker } from "@conun/worker-node/internal";
 import type { HDNodeWallet } from "ethers";
 import { writePng } from "../demo/picture.ts";
 import { type DemoReport, judge, storyOf } from "../demo/report.ts";

@@ -1,4 +1,4 @@
-import { untilAborted, withClient } from "@conun/cli-kit";
+import { untilAborted, withClient } from "@conun/cli-kit/internal";
 import { type Address, createPool, describeError } from "@conun/sdk";
 import { developmentAddress, findPodman } from "@conun/sdk/node";
 import { cliError } from "../errors.ts";

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
-import { askHidden, hasTerminal, noticesTo } from "@conun/cli-kit";
+import { askHidden, hasTerminal, noticesTo } from "@conun/cli-kit/internal";
+import { useInvitation } from "@conun/sdk/internal";
 import { firstLine, loginKeys, readLogin, saveInvitation, saveLogin } from "@conun/sdk/internal/node";
-import { getUsage, isInvitation, useInvitation } from "@conun/sdk/members";
+import { getUsage, isInvitation } from "@conun/sdk/members";
 import { openNetwork } from "@conun/sdk/node";
 import { cliError } from "../errors.ts";
 import type { Context } from "../globals.ts";

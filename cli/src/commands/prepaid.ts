@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, failure, formatCon } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../connect.ts";

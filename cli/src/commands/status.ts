@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import { type Client, ConunError, findPool, isPoolName, listPools } from "@conun/sdk";
 import {
   type Amount,

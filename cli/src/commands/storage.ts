@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import { type Client, createClient } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { chainLookup } from "@conun/sdk/storage";

@@ -1,12 +1,7 @@
 import { ConunError, failure } from "@conun/sdk";
 import { decodeText } from "@conun/sdk/internal";
-import {
-  assertKeyAllowed,
-  isDevelopmentKey,
-  type PasswordSource,
-  unlockKeystoreText,
-  writeKeystore,
-} from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/internal/node";
+import { assertKeyAllowed, isDevelopmentKey, unlockKeystoreText, writeKeystore } from "@conun/sdk/node";
 import { HDNodeWallet, Wallet } from "ethers";
 import { networkOf } from "../connect.ts";
 import { cliError } from "../errors.ts";

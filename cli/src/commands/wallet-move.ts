@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { type Address, address, ConunError, failure, toCoins, toCon, transfer } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../connect.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { roughAmount, roughCon } from "@conun/cli-kit";
+import { roughAmount, roughCon } from "@conun/cli-kit/internal";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { type Conun, createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
 import { connect, externalSigner, networkOf } from "../connect.ts";

@@ -13,7 +13,7 @@ import {
 import type { Conun } from "@conun/sdk/node";
 import { windowSeconds } from "@conun/sdk/protocol";
 import { httpStorage } from "@conun/sdk/storage";
-import type { Worker } from "@conun/worker-node";
+import type { Worker } from "@conun/worker-node/internal";
 import type { Crew } from "../local/crew.ts";
 import { deny } from "../local/denial.ts";
 import type { Forger } from "../local/forger.ts";

@@ -1,5 +1,6 @@
-import { roughAmount } from "@conun/cli-kit";
-import { type Address, fromUnits, type MarketEvent, sameAddress } from "@conun/sdk";
+import { roughAmount } from "@conun/cli-kit/internal";
+import { type Address, fromUnits, sameAddress } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 
 export interface Character {
   readonly name: string;

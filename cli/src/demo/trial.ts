@@ -1,4 +1,5 @@
-import { type Address, type DisputeEvent, type Evidence, type Hex, sameAddress } from "@conun/sdk";
+import { type Address, type Evidence, type Hex, sameAddress } from "@conun/sdk";
+import type { DisputeEvent } from "@conun/sdk/internal";
 import { ROUNDS } from "../local/denial.ts";
 
 export interface Trial {

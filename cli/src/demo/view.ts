@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { createLogUpdate } from "log-update";
 import type { Output } from "../output/output.ts";
 import { count, table } from "../output/output.ts";

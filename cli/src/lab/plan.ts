@@ -1,5 +1,5 @@
 /** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Names } from "@conun/sdk/internal/status";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { confidenceWork, costBound, describeTasks } from "../commands/job/plan/plan-lines.ts";

@@ -1,5 +1,5 @@
 /** Whether a command speaks of a lab or of a market, and the words in which the two differ. */
-import { conText, roughAmount, roughCon } from "@conun/cli-kit";
+import { conText, roughAmount, roughCon } from "@conun/cli-kit/internal";
 import { threadHoursOf, threadHoursText } from "@conun/sdk/internal";
 import type { Context } from "../globals.ts";
 import { aboutCon } from "../output/money.ts";

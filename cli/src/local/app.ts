@@ -1,5 +1,5 @@
 import { type Serving, serveApp } from "@conun/cli-kit/internal";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { serveEngine } from "./engines.ts";
 import type { LocalMarket } from "./market.ts";
 

@@ -1,9 +1,8 @@
 import { join } from "node:path";
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import {
   type Address,
   type Client,
-  type ClientDeployment,
   con,
   createClient,
   describeError,
@@ -15,9 +14,10 @@ import {
   setAllotment,
   toUnits,
 } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { conunPaths } from "@conun/sdk/node";
-import { createWorker, type Worker, type WorkerModules, type WorkerStatus } from "@conun/worker-node";
-import { deposit, employ, moveStake, planStakeMove, raiseCap } from "@conun/worker-node/cli";
+import { createWorker, type Worker, type WorkerModules, type WorkerStatus } from "@conun/worker-node/internal";
+import { deposit, employ, moveStake, planStakeMove, raiseCap } from "@conun/worker-node/internal/cli";
 import { type HDNodeWallet, parseEther, Wallet } from "ethers";
 import { pino } from "pino";
 import { temporaryFolder } from "./folder.ts";

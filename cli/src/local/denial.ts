@@ -1,33 +1,29 @@
 import {
   batchRange,
   type Client,
-  type DisputeEvent,
-  type DisputeSource,
   divideGame,
   follow,
-  type Game,
   getAssignment,
   type Hex,
   type JobSpec,
   midpointSteps,
   NEW_TRAIL,
-  type Opening,
   openGame,
   openingOf,
-  type Trail,
   trailEvent,
   watchDisputeEvents,
 } from "@conun/sdk";
+import type { DisputeEvent, DisputeSource, Game, Opening, Trail } from "@conun/sdk/internal";
 import {
   initialOpening,
   type Origins,
   pinWithOrigins,
   resultTree,
-  TaskTrace,
   type TraceableProgram,
   toHex,
   traceStep,
 } from "@conun/vm";
+import { TaskTrace } from "@conun/vm/internal";
 import type { Forger } from "./forger.ts";
 
 export const ROUNDS = 7;

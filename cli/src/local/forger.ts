@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Hex } from "@conun/sdk";
-import { inputRegion, outputRoot, parseInputRegion, type ResultLeaf } from "@conun/vm";
-import type { WorkerModules } from "@conun/worker-node";
+import { inputRegion, outputRoot, type ResultLeaf } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm/internal";
+import type { WorkerModules } from "@conun/worker-node/internal";
 
 /** Makes of a task's input region the one that a forger runs the program on. */
 export type Swap = (region: Uint8Array) => Uint8Array;

@@ -1,12 +1,6 @@
 import type { Deployment } from "@conun/contracts";
-import {
-  deployLocal,
-  deployLocalEconomy,
-  httpProvider,
-  type LocalSaleOptions,
-  parametersOf,
-  withInstantBlocks,
-} from "@conun/contracts/deploy";
+import { deployLocal, deployLocalEconomy, type LocalSaleOptions } from "@conun/contracts/deploy";
+import { httpProvider, parametersOf, withInstantBlocks } from "@conun/contracts/internal/deploy";
 import { type Address, createClient, transfer } from "@conun/sdk";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { HDNodeWallet, JsonRpcProvider, Mnemonic } from "ethers";

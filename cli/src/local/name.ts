@@ -1,5 +1,6 @@
 import { rm } from "node:fs/promises";
-import { conunPaths, loadNetwork, type NetworkDefinition, saveNetwork } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
+import { conunPaths, loadNetwork, saveNetwork } from "@conun/sdk/node";
 import { guardPath } from "./guard.ts";
 
 /** The name `local`, which the last network that was started has. */

@@ -1,5 +1,6 @@
-import { roughCon } from "@conun/cli-kit";
-import { type Rates, worthOf } from "@conun/sdk/protocol";
+import { roughCon } from "@conun/cli-kit/internal";
+import type { Rates } from "@conun/sdk/internal";
+import { worthOf } from "@conun/sdk/protocol";
 
 /** An estimate in wei of CON. It is rounded up: a budget that is copied from it is enough. */
 export const aboutCon = (wei: bigint): string => roughCon(wei, "up");

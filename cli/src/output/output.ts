@@ -1,8 +1,14 @@
-import { toJson as commonJson, processOutput as commonOutput, type Output, table, timeText } from "@conun/cli-kit";
+import {
+  toJson as commonJson,
+  processOutput as commonOutput,
+  type Output,
+  table,
+  timeText,
+} from "@conun/cli-kit/internal";
 import { aside } from "./last-line.ts";
 import { said } from "./reminder.ts";
 
-export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/cli-kit";
+export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/cli-kit/internal";
 
 /**
  * Fields that count something: numbers in JSON although the SDK has them as bigints. All other bigints are amounts, of

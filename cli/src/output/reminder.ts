@@ -1,5 +1,5 @@
 /** Keeps a log from falling silent: there nothing moves that shows a command to be alive. */
-import { duration, type Output } from "@conun/cli-kit";
+import { duration, type Output } from "@conun/cli-kit/internal";
 
 /** Milliseconds of silence after which a log hears again what is waited for: with a late timer, still within 10 s. */
 export const SILENCE_MS = 8_000;

@@ -1,6 +1,7 @@
+import type { UsageReport } from "@conun/sdk/internal";
 import { fetchWithCredentials } from "@conun/sdk/internal";
 import { isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/members";
-import type { ACCESS_REFUSALS, UsageReport } from "@conun/sdk/protocol";
+import type { ACCESS_REFUSALS } from "@conun/sdk/protocol";
 import pLimit from "p-limit";
 import type { MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";

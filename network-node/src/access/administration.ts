@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { UsageReport } from "@conun/sdk/internal";
 import { type Directory, fetchDirectory } from "@conun/sdk/internal/pools";
 import { getUsage, reachableMembers } from "@conun/sdk/members";
-import type { UsageReport } from "@conun/sdk/protocol";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";

@@ -1,8 +1,10 @@
-import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
+import { X402_ADDRESSES } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
+import type { AllowanceGrant } from "@conun/sdk/internal";
 import { MAX_MACHINES, min, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
 import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON, STOP_METHOD } from "@conun/sdk/internal/pools";
-import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
+import { ALLOWANCE_METHOD } from "@conun/sdk/protocol";
 import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";

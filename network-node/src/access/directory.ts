@@ -1,4 +1,4 @@
-import { iWorkerPoolsAbi } from "@conun/contracts";
+import { iWorkerPoolsAbi } from "@conun/contracts/internal";
 import type { Address } from "@conun/sdk";
 import type { Directory, DirectoryMachine } from "@conun/sdk/internal/pools";
 import { dataSlice, Interface } from "ethers";

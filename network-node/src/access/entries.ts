@@ -1,5 +1,5 @@
 // What the ledger knows of a user and of a machine.
-import type { AllowancePurpose } from "@conun/sdk/protocol";
+import type { AllowancePurpose } from "@conun/sdk/internal";
 import type { Terms } from "./records.ts";
 
 /** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. `advance` is part of `job`. */

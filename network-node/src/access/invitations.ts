@@ -1,7 +1,7 @@
 // The records with which the commands and the web app issue and end invitations.
 import { con } from "@conun/sdk";
+import type { UserUsage } from "@conun/sdk/internal";
 import { DEFAULT_TERMS, POOL_TERMS } from "@conun/sdk/internal";
-import type { UserUsage } from "@conun/sdk/protocol";
 import { newSecretPair } from "./administration.ts";
 import type { AccessRecord, Terms } from "./records.ts";
 

@@ -1,4 +1,4 @@
-import { iJobMarketAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
 import { streamKeyOf } from "@conun/sdk/internal/pools";
 import { dataSlice, Interface, toQuantity, zeroPadValue } from "ethers";
 import type { Rpc } from "../consensus/rpc.ts";

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
-import { decodeEvent, type JobSpec, type LogPlace } from "@conun/sdk";
+import { decodeEvent, type JobSpec } from "@conun/sdk";
+import type { LogPlace, UserUsage } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { type Metering, mayBePublicContainer, meteringOf } from "@conun/sdk/internal/pools";
-import type { UserUsage } from "@conun/sdk/protocol";
 import { httpStorage, type Storage } from "@conun/sdk/storage";
 import { toQuantity } from "ethers";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";

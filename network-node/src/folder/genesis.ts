@@ -1,4 +1,5 @@
-import { type Deployment, parseDeployment } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
 import type { Address } from "@conun/sdk";
 import { z } from "zod";
 import type { Seat } from "./seat.ts";

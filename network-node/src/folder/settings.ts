@@ -1,4 +1,4 @@
-import { problemsOf, readToml } from "@conun/cli-kit";
+import { problemsOf, readToml } from "@conun/cli-kit/internal";
 import { isClearText, pinPath } from "@conun/sdk/internal";
 import { memberUrl } from "@conun/sdk/members";
 import { z } from "zod";

@@ -1,4 +1,4 @@
-import { payCode } from "@conun/contracts/deploy";
+import { payCode } from "@conun/contracts/internal/deploy";
 import { concat, getBytes, keccak256, toQuantity } from "ethers";
 import { SEAT_POWER } from "../consensus/abci.ts";
 import type { Genesis } from "../folder/genesis.ts";

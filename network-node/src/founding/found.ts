@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
-import { conText } from "@conun/cli-kit";
-import { type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/deploy";
+import { conText } from "@conun/cli-kit/internal";
+import { type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/internal/deploy";
 import { con } from "@conun/sdk";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import type { Genesis } from "../folder/genesis.ts";

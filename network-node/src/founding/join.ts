@@ -3,18 +3,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
-import { fetchWithCredentials, pinOf, usableWith } from "@conun/sdk/internal";
-import {
-  extendInvitation,
-  isInvitationRefused,
-  memberUrl,
-  reachableMembers,
-  refusalIn,
-  secretFor,
-  useInvitation,
-} from "@conun/sdk/members";
+import { fetchWithCredentials, isInvitationRefused, pinOf, usableWith, useInvitation } from "@conun/sdk/internal";
+import { extendInvitation, memberUrl, reachableMembers, refusalIn, secretFor } from "@conun/sdk/members";
 import { FOLLOW_METHOD } from "@conun/sdk/protocol";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";

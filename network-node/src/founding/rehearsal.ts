@@ -1,6 +1,6 @@
 // A network's first transactions are found by playing them on a development chain. They are signed by a key that is
 // forgotten then, and addresses of contracts follow from that key alone.
-import { deployNetwork, httpProvider, type NetworkPlan, SUPPLY, takeoverCalls } from "@conun/contracts/deploy";
+import { deployNetwork, httpProvider, type NetworkPlan, SUPPLY, takeoverCalls } from "@conun/contracts/internal/deploy";
 import type { Address } from "@conun/sdk";
 import { toQuantity, Wallet } from "ethers";
 import type { OwnDeployment } from "../folder/genesis.ts";

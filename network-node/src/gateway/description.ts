@@ -1,4 +1,4 @@
-import { encodeUpgrade, type Upgrade } from "@conun/contracts";
+import { encodeUpgrade, type Upgrade } from "@conun/contracts/internal";
 import { reachableMembers, servicesOf } from "@conun/sdk/members";
 import type { MemberFolder } from "../folder/folder.ts";
 import type { Seat } from "../folder/seat.ts";

@@ -1,6 +1,7 @@
 import { coinExchangeAbi } from "@conun/contracts";
-import type { Address, Client, Hex, TransactionManager } from "@conun/sdk";
-import { EXCHANGE_GAS, type RelayedPermit } from "@conun/sdk/protocol";
+import type { Address, Client, Hex } from "@conun/sdk";
+import type { RelayedPermit, TransactionManager } from "@conun/sdk/internal";
+import { EXCHANGE_GAS } from "@conun/sdk/protocol";
 import { Interface, isCallException } from "ethers";
 import { z } from "zod";
 import type { MemberFolder } from "../folder/folder.ts";

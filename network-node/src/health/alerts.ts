@@ -1,4 +1,4 @@
-import { count, duration } from "@conun/cli-kit";
+import { count, duration } from "@conun/cli-kit/internal";
 import { quorumOf } from "@conun/sdk/members";
 import { IDLE_SECONDS } from "../consensus/clock.ts";
 

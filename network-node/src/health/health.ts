@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { GroupStatus } from "@conun/sdk/storage/parts";
+import type { GroupStatus } from "@conun/sdk/internal/storage";
 import type { Head } from "../consensus/head.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";

@@ -1,4 +1,5 @@
-import { type NetworkMember, reachableMembers } from "@conun/sdk/members";
+import type { NetworkMember } from "@conun/sdk/internal";
+import { reachableMembers } from "@conun/sdk/members";
 import { networkError } from "../errors.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { seatOf } from "../folder/seat.ts";

@@ -1,6 +1,6 @@
 import { type Client, createClient } from "@conun/sdk";
-import { isClearText } from "@conun/sdk/internal";
-import { actAsValidator, reachableMembers, useInvitation } from "@conun/sdk/members";
+import { isClearText, useInvitation } from "@conun/sdk/internal";
+import { actAsValidator, reachableMembers } from "@conun/sdk/members";
 import { Wallet } from "ethers";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";

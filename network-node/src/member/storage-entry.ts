@@ -9,7 +9,7 @@ import type {
   RelayNetwork,
   StorageErrorCode,
   StorageService,
-} from "@conun/sdk/storage";
+} from "@conun/sdk/internal/storage";
 import type { Logger } from "../log.ts";
 
 /** First argument that makes a single executable the storage process. */

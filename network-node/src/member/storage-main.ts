@@ -2,8 +2,9 @@
 import { writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { useFastCurve } from "@conun/cli-kit/internal/curve";
-import { actAsValidator, type RelayNetwork, StorageError } from "@conun/sdk/storage/parts";
-import { createStorageService, type GroupMember, type StorageService } from "@conun/storage-node";
+import type { GroupMember } from "@conun/sdk/internal/storage";
+import { actAsValidator, type RelayNetwork, StorageError } from "@conun/sdk/internal/storage";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import type { Logger } from "../log.ts";
 import type { FromStorage, StorageSettings, ToStorage } from "./storage-entry.ts";
 

@@ -1,13 +1,8 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import {
-  type GroupMember,
-  type GroupStatus,
-  httpStorage,
-  type RelayNetwork,
-  type StorageService,
-} from "@conun/sdk/storage";
-import { storageError } from "@conun/sdk/storage/parts";
+import type { GroupMember, GroupStatus, RelayNetwork, StorageService } from "@conun/sdk/internal/storage";
+import { storageError } from "@conun/sdk/internal/storage";
+import { httpStorage } from "@conun/sdk/storage";
 import type { Guard } from "../engines/process.ts";
 import type { Logger } from "../log.ts";
 import { type FromStorage, type StorageSettings, storageArguments, type ToStorage } from "./storage-entry.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { backoffDelay } from "@conun/sdk/internal";
 import type { Logger } from "../log.ts";

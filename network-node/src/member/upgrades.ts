@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
+import { conunTimelockAbi } from "@conun/contracts";
 import {
-  conunTimelockAbi,
   decodeUpgrade,
   encodeUpgrade,
   succeeds,
   type Upgrade,
   upgradeId,
   withUpgrades,
-} from "@conun/contracts";
+} from "@conun/contracts/internal";
 import { type Client, chainError } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { upgradesIn } from "@conun/sdk/members";

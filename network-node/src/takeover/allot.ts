@@ -1,5 +1,5 @@
 // Who gets what. Making a file and checking one both end here, so they cannot differ.
-import type { Share } from "@conun/contracts/deploy";
+import type { Share } from "@conun/contracts/internal/deploy";
 import { type Address, NOBODY } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { claimsOf, type HeldClaim } from "./claims.ts";

@@ -1,7 +1,7 @@
 // Nothing is played. All CON is minted to `Takeover`, which gives it out by the list whose hash it is made with and in no other
 // way: so whatever else the first transactions do, they cannot change who gets what.
 import { isDeepStrictEqual } from "node:util";
-import { artifactOf, listOf, takeoverCalls } from "@conun/contracts/deploy";
+import { artifactOf, listOf, takeoverCalls } from "@conun/contracts/internal/deploy";
 import { type Address, sameAddress } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { getCreateAddress, Interface, Transaction } from "ethers";

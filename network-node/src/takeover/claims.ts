@@ -1,5 +1,5 @@
-import { conText } from "@conun/cli-kit";
-import { SUPPLY } from "@conun/contracts/deploy";
+import { conText } from "@conun/cli-kit/internal";
+import { SUPPLY } from "@conun/contracts/internal/deploy";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { networkError } from "../errors.ts";

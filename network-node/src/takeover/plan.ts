@@ -1,5 +1,5 @@
-import { conText } from "@conun/cli-kit";
-import type { Share, TakeoverPlan } from "@conun/contracts/deploy";
+import { conText } from "@conun/cli-kit/internal";
+import type { Share, TakeoverPlan } from "@conun/contracts/internal/deploy";
 import { CON } from "@conun/sdk";
 import { networkError } from "../errors.ts";
 import type { Seat } from "../folder/seat.ts";

@@ -1,5 +1,7 @@
-import { conunTimelockAbi, conunTokenAbi, decodeUpgrade, jobMarketAbi, type Upgrade } from "@conun/contracts";
-import { type Decision, decisionTo, upgradeDecision } from "@conun/contracts/deploy";
+import { conunTimelockAbi, conunTokenAbi, jobMarketAbi } from "@conun/contracts";
+import type { Decision } from "@conun/contracts/deploy";
+import { decodeUpgrade, type Upgrade } from "@conun/contracts/internal";
+import { decisionTo, upgradeDecision } from "@conun/contracts/internal/deploy";
 import { type Address, type Hex, NOBODY } from "@conun/sdk";
 import { Interface, toBeHex } from "ethers";
 import type { OwnDeployment } from "../folder/genesis.ts";

@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
 import { guard } from "../../../cli/src/local/guard.ts";
-import { locate } from "../../src/index.ts";
+import { locate } from "../../src/engines/find.ts";
 
 interface Service {
   readonly entrypoint: readonly string[];

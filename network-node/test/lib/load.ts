@@ -5,12 +5,13 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { Wallet } from "ethers";
 import { guard } from "../../../cli/src/local/guard.ts";
+import { locate } from "../../src/engines/find.ts";
 import { startGeth } from "../../src/engines/geth.ts";
 import { newAdminSocket } from "../../src/engines/geth-admin.ts";
 import { startProcess } from "../../src/engines/process.ts";
+import type { MemberFolder } from "../../src/folder/folder.ts";
 import { newKeys } from "../../src/folder/keys.ts";
 import { LEAST_TIP } from "../../src/founding/rehearsal.ts";
-import { locate, type MemberFolder } from "../../src/index.ts";
 import { membersHere } from "./network.ts";
 
 export const call = (method: string, ...params: unknown[]) => ({ jsonrpc: "2.0", id: 1, method, params });

@@ -6,20 +6,12 @@ import { join } from "node:path";
 import { JsonRpcProvider, Wallet } from "ethers";
 import { guard } from "../../../cli/src/local/guard.ts";
 import { startAnvil } from "../../../test/lib/anvil.ts";
-import { parseSettings } from "../../src/folder/settings.ts";
-import {
-  type FoundingOptions,
-  findEngines,
-  foundNetwork,
-  howToGet,
-  type Logger,
-  locate,
-  type Member,
-  type MemberFolder,
-  PORTS_OF_A_MEMBER,
-  type SettingsInput,
-  startMember,
-} from "../../src/index.ts";
+import { findEngines, howToGet, locate } from "../../src/engines/find.ts";
+import type { MemberFolder } from "../../src/folder/folder.ts";
+import { PORTS_OF_A_MEMBER, parseSettings, type SettingsInput } from "../../src/folder/settings.ts";
+import { type FoundingOptions, foundNetwork } from "../../src/founding/found.ts";
+import type { Logger } from "../../src/log.ts";
+import { type Member, startMember } from "../../src/member/member.ts";
 import { requirePorts } from "../../src/member/ports.ts";
 
 /** Tests that need geth and CometBFT; where one is missing each is listed as left out. */

@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import * as abis from "@conun/contracts";
-import { deployLocalEconomy, httpProvider, type LocalSaleOptions } from "@conun/contracts/deploy";
+import type { Deployment } from "@conun/contracts";
+import { deployLocalEconomy, type LocalSaleOptions } from "@conun/contracts/deploy";
+import * as abis from "@conun/contracts/internal";
+import { httpProvider } from "@conun/contracts/internal/deploy";
 import { type Address, con, createClient, type Hex, NOBODY, toUnits } from "@conun/sdk";
 import { getSale, signSalePermit } from "@conun/sdk/economy";
 import { developmentSigner } from "@conun/sdk/node";
@@ -52,7 +54,7 @@ export async function startSale(sale: LocalSaleOptions = {}) {
   const provider = providerOf(node.url);
   const work = await createTestMarket(withoutPayingOut(provider));
   const options = { softCap: con(1000), lock: 365 * DAY, ...sale };
-  const deployment = (await deployLocalEconomy(node.url, work.deployment, options)) as Required<abis.Deployment>;
+  const deployment = (await deployLocalEconomy(node.url, work.deployment, options)) as Required<Deployment>;
   const accounts = (await node.request("eth_accounts")) as [Address, Address, Address, Address, Address, ...Address[]];
   const [deployer, buyer, heir, requester, sponsor] = accounts;
   const [staker, judge, worker] = accounts.slice(-3) as [Address, Address, Address];

@@ -1,4 +1,5 @@
-import type { CheckProgress, Progress, RunEvent, TaskResult } from "@conun/sdk";
+import type { Progress, TaskResult } from "@conun/sdk";
+import type { CheckProgress, RunEvent } from "@conun/sdk/internal";
 import { assuranceOf } from "@conun/sdk/internal/status";
 
 /** Collects the results of a job's run for its buyers. */

@@ -1,13 +1,5 @@
-import {
-  type Conun,
-  ConunError,
-  describeError,
-  type Job,
-  progressOf,
-  type RunEvent,
-  runJob,
-  type TaskResult,
-} from "@conun/sdk";
+import { type Conun, ConunError, describeError, type Job, progressOf, runJob, type TaskResult } from "@conun/sdk";
+import type { RunEvent } from "@conun/sdk/internal";
 import { Posting, type PostingHooks } from "@conun/sdk/internal/request";
 import { payNodeError } from "../errors.ts";
 import { within } from "../repeat.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import type { TaskInput } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { drawSeed } from "@conun/sdk/internal/request";
-import { taskSeed } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { z } from "zod";
 import { Problem } from "../problem.ts";
 import { DEFAULTS, JSON_DEPTH, LIMITS, STEPS_A_SECOND } from "./limits.ts";

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import type { Address, JobId, RunStore } from "@conun/sdk";
+import type { Address, JobId } from "@conun/sdk";
+import type { RunStore } from "@conun/sdk/internal";
 import { DAY_MS } from "@conun/sdk/internal";
 import { atomically, openDatabase } from "../seller/database.ts";
 

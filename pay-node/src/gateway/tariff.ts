@@ -1,4 +1,5 @@
-import { type Conun, type LoadedProgram, type Measurement, PRICED_STEPS } from "@conun/sdk";
+import { type Conun, type LoadedProgram, PRICED_STEPS } from "@conun/sdk";
+import type { Measurement } from "@conun/sdk/internal";
 import { shareOf } from "@conun/sdk/protocol";
 import { batchesOf } from "./limits.ts";
 

@@ -1,8 +1,8 @@
 /** Who may ask what: a device by the secret that it shares with the hub, a wallet by a signature that holds for a while. */
 import { type Address, chainError, type Hex, sameAddress, silenceOf } from "@conun/sdk";
 import { abortable } from "@conun/sdk/internal";
+import { accessMessage, isSignedBy, type Message, proofOf } from "@conun/sdk/internal/pay";
 import { PayContract, payError } from "@conun/sdk/pay";
-import { accessMessage, isSignedBy, type Message, proofOf } from "@conun/sdk/pay/parts";
 import { MAX_GAS } from "../gas-limit.ts";
 import { isSameTag } from "./key.ts";
 import { type Asker, type HubParts, secretWith } from "./parts.ts";

@@ -1,7 +1,7 @@
 import { ConunError } from "@conun/sdk";
 import { Quota } from "@conun/sdk/internal/node";
+import { hubRefusals, type Path, ROUTES, toWire } from "@conun/sdk/internal/pay";
 import { payError } from "@conun/sdk/pay";
-import { hubRefusals, type Path, ROUTES, toWire } from "@conun/sdk/pay/parts";
 import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { callerOf } from "../http/admission.ts";

@@ -1,4 +1,5 @@
-import { type Client, describeError, failure, type Hex, sameAddress, type TxReceipt, type TxRecord } from "@conun/sdk";
+import { type Client, describeError, failure, type Hex, sameAddress, type TxReceipt } from "@conun/sdk";
+import type { TxRecord } from "@conun/sdk/internal";
 import type { PayContract } from "@conun/sdk/pay";
 import { isRevert } from "../gas-limit.ts";
 import type { HubEvent } from "./settings.ts";

@@ -1,8 +1,9 @@
 import { EventEmitter, setMaxListeners } from "node:events";
 import type { Address, Hex } from "@conun/sdk";
 import { DAY_MS } from "@conun/sdk/internal";
-import { type HubStatus, payError } from "@conun/sdk/pay";
-import { heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/pay/parts";
+import type { HubStatus } from "@conun/sdk/internal/pay";
+import { heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/internal/pay";
+import { payError } from "@conun/sdk/pay";
 import { ZeroHash } from "ethers";
 import { listen } from "../http/listen.ts";
 import { repeat } from "../repeat.ts";

@@ -1,7 +1,7 @@
 import { type Address, type Client, CON, chainError, sameAddress } from "@conun/sdk";
 import { abortable, max, min, sum } from "@conun/sdk/internal";
+import { channelsContract, linesContract } from "@conun/sdk/internal/pay";
 import { type PayContract, tokenContract } from "@conun/sdk/pay";
-import { channelsContract, linesContract } from "@conun/sdk/pay/parts";
 import { MaxUint256 } from "ethers";
 import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
 import { Batches } from "./batches.ts";

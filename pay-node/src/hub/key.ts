@@ -1,6 +1,6 @@
 import { timingSafeEqual } from "node:crypto";
 import { type Client, failure, type Hex } from "@conun/sdk";
-import { type Message, secretOf } from "@conun/sdk/pay/parts";
+import { type Message, secretOf } from "@conun/sdk/internal/pay";
 import * as curve from "tiny-secp256k1";
 
 const bytesOf = (hex: Hex): Buffer => Buffer.from(hex.slice(2), "hex");

@@ -1,6 +1,7 @@
 import { chainError, type Hex } from "@conun/sdk";
 import { max, sum } from "@conun/sdk/internal";
-import { type HubStatus, payError } from "@conun/sdk/pay";
+import type { HubStatus } from "@conun/sdk/internal/pay";
+import { payError } from "@conun/sdk/pay";
 import { requireWallet } from "./access.ts";
 import { type Handlers, type HubParts, isWindingDown, tillOf } from "./parts.ts";
 import { claimableOf, takingsOf } from "./plan.ts";

@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import type { Hex } from "@conun/sdk";
+import type { AnswerOf, Path, RequestOf, Venue } from "@conun/sdk/internal/pay";
 import { payError } from "@conun/sdk/pay";
-import type { AnswerOf, Path, RequestOf, Venue } from "@conun/sdk/pay/parts";
 import type { Allowance } from "../seller/allowance.ts";
 import type { Keeper, KeeperParts } from "./keeper.ts";
 import type { HubKey } from "./key.ts";

@@ -1,5 +1,4 @@
 import { max } from "@conun/sdk/internal";
-import { payError } from "@conun/sdk/pay";
 import {
   decodeOrder,
   decodePayment,
@@ -11,7 +10,8 @@ import {
   sealOf,
   stampOf,
   voucherMessage,
-} from "@conun/sdk/pay/parts";
+} from "@conun/sdk/internal/pay";
+import { payError } from "@conun/sdk/pay";
 import { isSameTag, isSignedWith } from "./key.ts";
 import { type Handlers, limitsOf, purseOf, secretWith, tillOf } from "./parts.ts";
 import { fundsOf, isPurseOpen, isTillOpen, roomOf, totalOf } from "./rows.ts";

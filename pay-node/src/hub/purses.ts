@@ -1,6 +1,6 @@
 import { X402_ADDRESSES } from "@conun/contracts";
+import { channelId, channelsContract, isKeyOf, WITHDRAW_DELAY } from "@conun/sdk/internal/pay";
 import { payError } from "@conun/sdk/pay";
-import { channelId, channelsContract, isKeyOf, WITHDRAW_DELAY } from "@conun/sdk/pay/parts";
 import { isDevice, requireOwner } from "./access.ts";
 import { type Handlers, isWindingDown, limitsOf, purseOf, requireOpen } from "./parts.ts";
 import { noteSync } from "./retention.ts";

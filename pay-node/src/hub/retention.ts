@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Hex } from "@conun/sdk";
 import { DAY_MS } from "@conun/sdk/internal";
-import { decodeOrder } from "@conun/sdk/pay/parts";
+import { decodeOrder } from "@conun/sdk/internal/pay";
 import type { Journal, PaymentRow } from "./journal.ts";
 import type { KeeperParts } from "./keeper.ts";
 import { hasEnded } from "./rows.ts";

@@ -1,8 +1,8 @@
 /** What a hub knows of purses and tills, and what follows from it. */
 import type { Hex } from "@conun/sdk";
 import { max } from "@conun/sdk/internal";
+import type { ChannelView, LineTotal, LineView } from "@conun/sdk/internal/pay";
 import type { Channel, Line } from "@conun/sdk/pay";
-import type { ChannelView, LineTotal, LineView } from "@conun/sdk/pay/parts";
 
 interface Row<View> {
   readonly id: Hex;

@@ -1,7 +1,7 @@
 import { type Address, address, type Client, failure } from "@conun/sdk";
 import { max } from "@conun/sdk/internal";
+import { checkConfirmations, MOST_AMOUNT } from "@conun/sdk/internal/pay";
 import { getPayToken } from "@conun/sdk/pay";
-import { checkConfirmations, MOST_AMOUNT } from "@conun/sdk/pay/parts";
 import type { Hono } from "hono";
 import type { ListenOptions } from "../http/listen.ts";
 

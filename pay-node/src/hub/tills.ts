@@ -1,7 +1,5 @@
 import { once } from "node:events";
 import { max, min, sum } from "@conun/sdk/internal";
-import type { Line } from "@conun/sdk/pay";
-import { payError } from "@conun/sdk/pay";
 import {
   type AnswerOf,
   closeMessage,
@@ -16,7 +14,9 @@ import {
   PAGE,
   readLines,
   WAIT_SECONDS,
-} from "@conun/sdk/pay/parts";
+} from "@conun/sdk/internal/pay";
+import type { Line } from "@conun/sdk/pay";
+import { payError } from "@conun/sdk/pay";
 import { hasSigned, isDevice, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";

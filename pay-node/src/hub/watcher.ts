@@ -1,7 +1,7 @@
 import { X402_ADDRESSES } from "@conun/contracts";
 import { type Client, chainError, type Hex, logRanges } from "@conun/sdk";
 import { abortable, sleep } from "@conun/sdk/internal";
-import { channelsContract, type Heights, heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/pay/parts";
+import { channelsContract, type Heights, heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/internal/pay";
 import type { Journal } from "./journal.ts";
 import type { PurseRow, TillRow } from "./rows.ts";
 import type { Settings } from "./settings.ts";

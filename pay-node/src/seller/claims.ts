@@ -1,5 +1,6 @@
 import { batchSettlementAbi, X402_ADDRESSES } from "@conun/contracts";
-import { EventReader, type Hex, type LogPlace } from "@conun/sdk";
+import { EventReader, type Hex } from "@conun/sdk";
+import type { LogPlace } from "@conun/sdk/internal";
 import { DAY_MS, min } from "@conun/sdk/internal";
 import { PayContract } from "@conun/sdk/pay";
 import type { Channel } from "@x402/evm/batch-settlement/server";

@@ -1,4 +1,5 @@
-import { parseTxRecord, serialiseTxRecord, type TxRecord, type TxStore } from "@conun/sdk";
+import { parseTxRecord, serialiseTxRecord, type TxStore } from "@conun/sdk";
+import type { TxRecord } from "@conun/sdk/internal";
 import type { Books } from "./books.ts";
 import { atomically } from "./database.ts";
 

@@ -1,5 +1,7 @@
-import { authCaptureEscrowAbi, X402_ADDRESSES } from "@conun/contracts";
-import { type Client, ConunError, NOBODY, type TransactionManager } from "@conun/sdk";
+import { X402_ADDRESSES } from "@conun/contracts";
+import { authCaptureEscrowAbi } from "@conun/contracts/internal";
+import { type Client, ConunError, NOBODY } from "@conun/sdk";
+import type { TransactionManager } from "@conun/sdk/internal";
 import { PayContract } from "@conun/sdk/pay";
 import type { Hold } from "./books.ts";
 import { refOf } from "./outbox.ts";

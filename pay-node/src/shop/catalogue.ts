@@ -1,4 +1,4 @@
-import { problemsOf } from "@conun/cli-kit";
+import { problemsOf } from "@conun/cli-kit/internal";
 import { type Address, ConunError } from "@conun/sdk";
 import { type PayToken, parseAmount, TICKET_NAME } from "@conun/sdk/pay";
 import { z } from "zod";

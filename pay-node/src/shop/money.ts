@@ -1,5 +1,7 @@
 /** Moves the money of a purchase whose state says where it has to go. Each may be done again: nothing is sent twice. */
-import { authCaptureEscrowAbi, X402_ADDRESSES } from "@conun/contracts";
+
+import { X402_ADDRESSES } from "@conun/contracts";
+import { authCaptureEscrowAbi } from "@conun/contracts/internal";
 import { failure, type Hex, NOBODY } from "@conun/sdk";
 import { formatAmount, PayContract, type Till, tokenContract } from "@conun/sdk/pay";
 import { payNodeError } from "../errors.ts";

@@ -1,7 +1,7 @@
 /** How commands reach the orders of a shop that runs: it alone has its books, and sends with its account. */
 import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
-import { toJson } from "@conun/cli-kit";
+import { toJson } from "@conun/cli-kit/internal";
 import { ConunError, describeError } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { Hono } from "hono";

@@ -1,4 +1,4 @@
-import { taskSeed } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { orderOf } from "../../src/gateway/order.ts";
 import { Programs } from "../../src/gateway/programs.ts";

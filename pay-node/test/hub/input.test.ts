@@ -1,7 +1,7 @@
 import { deepEqual, equal, rejects } from "node:assert/strict";
 import { con } from "@conun/sdk";
+import { ROUTES } from "@conun/sdk/internal/pay";
 import { getHubInfo, MemoryPayStore, Purse, Till } from "@conun/sdk/pay";
-import { ROUTES } from "@conun/sdk/pay/parts";
 import { openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
 import { startHub } from "../../src/index.ts";
 

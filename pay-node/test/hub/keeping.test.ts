@@ -1,12 +1,13 @@
 import { deepEqual, equal, ok, rejects } from "node:assert/strict";
 import { con, type Hex } from "@conun/sdk";
+import { linesContract } from "@conun/sdk/internal/pay";
 import { approveTill, collectTakings, findPurses, HubAccount, Purse, withdrawPurse } from "@conun/sdk/pay";
-import { linesContract } from "@conun/sdk/pay/parts";
 import { itWithAnvil } from "../../../test/lib/chosen-node.ts";
 import { openPayChain, type PayChain } from "../../../test/lib/pay-chain.ts";
 import { openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
 import { Batches } from "../../src/hub/batches.ts";
-import type { HubEvent, HubOptions } from "../../src/index.ts";
+import type { HubEvent } from "../../src/hub/settings.ts";
+import type { HubOptions } from "../../src/index.ts";
 
 const DAY = 86_400;
 

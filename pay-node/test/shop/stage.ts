@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CON } from "@conun/sdk";
 import { openPayChain } from "../../../test/lib/pay-chain.ts";
-import { type Catalogue, type ShopOptions, startShop } from "../../src/index.ts";
+import { type ShopOptions, startShop } from "../../src/index.ts";
+import type { Catalogue } from "../../src/shop/catalogue.ts";
 
 export const FILM = Buffer.from(Array.from({ length: 200_000 }, (_, at) => at % 251));
 export const DOLLAR = 1_000_000n;

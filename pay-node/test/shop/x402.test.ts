@@ -6,8 +6,9 @@ import { decodePaymentSignatureHeader, encodePaymentSignatureHeader } from "@x40
 import { x402HTTPClient } from "@x402/fetch";
 import { until } from "../../../test/lib/until.ts";
 import { sendPaid } from "../../src/buyer/resend.ts";
-import { type Catalogue, createPayer, type Shop } from "../../src/index.ts";
+import { createPayer, type Shop } from "../../src/index.ts";
 import { SCHEMES, type Scheme } from "../../src/seller/types.ts";
+import type { Catalogue } from "../../src/shop/catalogue.ts";
 import { Purchases } from "../../src/shop/purchases.ts";
 import { balanceOf, x402Buyer } from "../lib/buyer.ts";
 import { forwardedFor, requestFrom } from "../lib/http.ts";

@@ -1,5 +1,6 @@
 import { deepEqual, equal } from "node:assert/strict";
-import { type Address, authCaptureEscrowAbi, batchSettlementAbi, X402_ADDRESSES as X402 } from "@conun/contracts";
+import { type Address, batchSettlementAbi, X402_ADDRESSES as X402 } from "@conun/contracts";
+import { authCaptureEscrowAbi } from "@conun/contracts/internal";
 import { getPayToken, PayContract, tokenContract } from "@conun/sdk/pay";
 import { decodePaymentRequiredHeader } from "@x402/core/http";
 import { MaxUint256, ZeroAddress } from "ethers";

@@ -1,6 +1,6 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { X402_ADDRESSES } from "@conun/contracts";
-import { artifactOf } from "@conun/contracts/deploy";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { EventFragment, type Fragment, FunctionFragment, Interface, id, TypedDataEncoder } from "ethers";
 import { useBench } from "./lib/bench.ts";
 import { specified } from "./lib/specification.ts";

@@ -1,4 +1,4 @@
-import type { Member } from "@conun/network-node";
+import type { Member } from "@conun/network-node/internal";
 import { SigningKey } from "ethers";
 import { post, type Responses, Transcript } from "./transcript.ts";
 

@@ -1,4 +1,4 @@
-import type { MarketContracts } from "@conun/contracts";
+import type { MarketContracts } from "@conun/contracts/internal";
 import type { Eip1193Provider, Provider, Signer } from "ethers";
 import type { ContractName } from "../protocol/abi/contracts.ts";
 import type { Address } from "../protocol/primitives.ts";

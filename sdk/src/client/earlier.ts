@@ -1,4 +1,4 @@
-import { earlierDeployments } from "@conun/contracts";
+import { earlierDeployments } from "@conun/contracts/internal";
 import type { Client } from "./client.ts";
 import { checkedDeployment } from "./create.ts";
 

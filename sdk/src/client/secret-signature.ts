@@ -1,4 +1,4 @@
-import { concat, toBytes } from "@conun/vm";
+import { concat, toBytes } from "@conun/vm/internal";
 import { Signature, type TypedDataField, verifyTypedData } from "ethers";
 import { chainError } from "../errors/revert.ts";
 import { type Hex, sameAddress } from "../protocol/primitives.ts";

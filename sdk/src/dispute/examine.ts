@@ -1,4 +1,5 @@
-import { concat, keccak, type ResultLeaf, resultTree, toBytes, toHex } from "@conun/vm";
+import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { concat, keccak, toBytes } from "@conun/vm/internal";
 import { isMisbilled } from "../protocol/billing.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { Hex } from "../protocol/primitives.ts";

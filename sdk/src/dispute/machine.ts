@@ -1,4 +1,5 @@
-import { type Image, lower, type PinnedProgram, TaskTrace, type TraceOptions } from "@conun/vm";
+import { type Image, lower, type PinnedProgram } from "@conun/vm";
+import { TaskTrace, type TraceOptions } from "@conun/vm/internal";
 import type { TaskLimits } from "../protocol/market.ts";
 
 /**

@@ -1,4 +1,5 @@
-import type { ResultLeaf, TaskResult, TaskTrace, TraceOptions } from "@conun/vm";
+import type { ResultLeaf, TaskResult } from "@conun/vm";
+import type { TaskTrace, TraceOptions } from "@conun/vm/internal";
 import { abortable } from "../abort.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import type { Client } from "../client/client.ts";

@@ -1,4 +1,4 @@
-import * as all from "@conun/contracts";
+import * as all from "@conun/contracts/internal";
 import { explainErrors } from "../errors/contracts.ts";
 import { addAbis, type EconomyAbis } from "../protocol/abi/contracts.ts";
 import { economyErrors } from "./errors.ts";

@@ -3,23 +3,56 @@ import { useEconomy } from "./abis.ts";
 // Importing this entry is what makes these contracts known, so it has an effect; package.json says so.
 useEconomy();
 
-export {
-  type DeploymentEvent,
-  type DeploymentEvents,
-  deploymentEvents,
-  getAllEvents,
-} from "../client/events/deployment.ts";
-export type { PaymentStatus, ProposalState, Purpose, SaleStatus } from "../protocol/economy.ts";
-export { type Asset, COIN, getAsset, getHolding, requireHolding } from "./assets.ts";
-export { type DescribedCall, describeCall, encodeCall, functionsOf, proposable } from "./calls.ts";
+export { deploymentEvents, getAllEvents } from "../client/events/deployment.ts";
+export { COIN, getAsset, getHolding, requireHolding } from "./assets.ts";
+export { describeCall, functionsOf, proposable } from "./calls.ts";
 export { economyErrors } from "./errors.ts";
-export { type FeeShares, type FeeSplit, getFeeSplit, type SplitFees, splitFees } from "./fees.ts";
-export * from "./locks.ts";
-export * from "./permit.ts";
-export * from "./research.ts";
-export { type ClaimableReward, getClaimableRewards, getRewards, type Rewards } from "./rewards.ts";
-export * from "./sale.ts";
-export * from "./treasury.ts";
-export * from "./vesting.ts";
-export * from "./veto.ts";
-export * from "./votes.ts";
+export { type FeeSplit, getFeeSplit, splitFees } from "./fees.ts";
+export { getLocks, releaseLocks } from "./locks.ts";
+export { formatSalePermit, parseSalePermit, revokeSalePermits, signSalePermit } from "./permit.ts";
+export {
+  cancelSponsorship,
+  donate,
+  getProject,
+  getProjects,
+  getSponsorships,
+  payGrants,
+  paySponsorship,
+  reclaimGrant,
+  registerProject,
+  setMember,
+  sponsorJob,
+  suspendProject,
+} from "./research.ts";
+export { getClaimableRewards, getRewards } from "./rewards.ts";
+export {
+  type BuyParameters,
+  buy,
+  claimPurchase,
+  collectProceeds,
+  getPurchase,
+  getSale,
+  leastCon,
+  type Purchase,
+  type Quote,
+  quote,
+  refundPurchase,
+  releaseUnsold,
+  type Sale,
+} from "./sale.ts";
+export { announcePayment, cancelPayment, getBudgets, getPayments, makePayment } from "./treasury.ts";
+export { awaitsSale, getVault, getVaults, releaseVault, type Vault, vestedAt } from "./vesting.ts";
+export { getVeto, vetoProposal } from "./veto.ts";
+export {
+  CHOICES,
+  castVote,
+  delegate,
+  executeProposal,
+  getProposal,
+  getProposals,
+  getVotes,
+  getWeight,
+  propose,
+  queueProposal,
+  reservedFor,
+} from "./votes.ts";

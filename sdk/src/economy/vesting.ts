@@ -1,4 +1,4 @@
-import { NOT_LISTED, VAULT_NAMES, type VaultName } from "@conun/contracts";
+import { NOT_LISTED, VAULT_NAMES, type VaultName } from "@conun/contracts/internal";
 import type { Client } from "../client/client.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
 import { type WriteOptions, type Written, writeContract } from "../client/write.ts";

@@ -1,5 +1,5 @@
 // A task's standard output and files in one piece: the ZIP archive that `taskFiles` reads.
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 
 const LOCAL_BYTES = 30;
 const CENTRAL_BYTES = 46;

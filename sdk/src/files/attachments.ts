@@ -1,5 +1,7 @@
 // What a container task's result carries besides its output: docs/design/formats.md, "Files of container tasks".
-import { concat, type TaskResult } from "@conun/vm";
+
+import type { TaskResult } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import { splitLog } from "../runtimes/container-result.ts";
 import { hasStoredOutput } from "./stored-output.ts";

@@ -1,5 +1,7 @@
 // What clients and storage services exchange about files: docs/reference/storage.md, "Files of jobs".
-import { concat, type Hex } from "@conun/vm";
+
+import type { Hex } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { hashMessage } from "ethers";
 import { MAX_BLOCK_BYTES } from "../storage/cid.ts";
 import { storageError } from "../storage/errors.ts";

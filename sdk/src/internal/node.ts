@@ -80,9 +80,19 @@ export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => i
 /** Why the container runtime could not be opened, and the fix. Loaded on demand. */
 export const explainHostFailure = async (error: Error): Promise<ReturnType<typeof failedCheck>> =>
   (await import("../node/containers/self-test.ts")).failedCheck(error);
+export type { FileContent } from "../node/atomic.ts";
+export type { Gpu } from "../node/containers/gpus.ts";
+export type { ContainerCheck } from "../node/containers/self-test.ts";
 export { namesDataFolder } from "../node/containers/sent-files.ts";
 export { type CodeLine, readCode } from "../node/images/expectations/code.ts";
 export { readsFileTimes } from "../node/images/file-times.ts";
 export { referenceOf, resolveImage } from "../node/images/reference.ts";
 export { isRScript } from "../node/images/script.ts";
 export { isRunning } from "../node/is-running.ts";
+export type { OpenOptions } from "../node/members.ts";
+export type { NetworkDefinition } from "../node/networks.ts";
+export type { Following } from "../node/packages/progress.ts";
+export type { PasswordSource } from "../node/passwords.ts";
+export type { PayFile } from "../node/pay-store.ts";
+export type { BuildSnapshotOptions } from "../node/scripts/snapshot.ts";
+export type { StreamResult } from "../requester/streams/types.ts";

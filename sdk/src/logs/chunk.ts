@@ -1,5 +1,5 @@
 /** The pieces in which a task's log travels: docs/reference/storage.md, "Logs". */
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { base64 } from "@scure/base";
 import * as z from "zod/mini";
 import { hasStoredOutput } from "../files/stored-output.ts";

@@ -1,4 +1,5 @@
-import { type Deployment, decodeUpgrade, deploymentOf, parseDeployment, type Upgrade } from "@conun/contracts";
+import { type Deployment, deploymentOf } from "@conun/contracts";
+import { decodeUpgrade, parseDeployment, type Upgrade } from "@conun/contracts/internal";
 import { Network } from "ethers";
 import { fetchWithCredentials } from "../credentials.ts";
 import type { NetworkMember } from "../protocol/own-chain.ts";

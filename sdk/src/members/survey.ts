@@ -1,4 +1,5 @@
-import type { Deployment, Upgrade } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import type { Upgrade } from "@conun/contracts/internal";
 import { failure } from "../errors/failure.ts";
 import { PIN_MISMATCH } from "../http/pin-mismatch.ts";
 import type { NetworkMember } from "../protocol/own-chain.ts";

@@ -1,4 +1,5 @@
-import { type Deployment, succeeds, type Upgrade, upgradeId, withUpgrades } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import { succeeds, type Upgrade, upgradeId, withUpgrades } from "@conun/contracts/internal";
 import { concat, id, toBeHex } from "ethers";
 import { postJson } from "../rpc/post.ts";
 import { parseAnswer } from "../rpc/transport.ts";

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { HostFailure, type PinnedProgram, type ProgramId } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
 import pLimit, { type LimitFunction } from "p-limit";
 import { abortable, LONGEST_TIMER_MS } from "../abort.ts";
 import { min } from "../protocol/amounts.ts";

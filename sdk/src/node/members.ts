@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { parseDeployment } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { useInvitation } from "../http/invitations.ts";

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
+import { type Deployment, deploymentOf } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
 import { z } from "zod/mini";
 import { failure } from "../errors/failure.ts";
 import type { NetworkMember } from "../protocol/own-chain.ts";

@@ -1,12 +1,12 @@
 import type { PinnedProgram } from "@conun/vm";
-import type { CodeCache } from "@conun/vm/pool";
+import type { CodeCache } from "@conun/vm/internal/pool";
 import { conunPaths } from "./paths.ts";
 
 /** By folder. The programs of one cache share their compiled code. */
 const caches = new Map<string, CodeCache>();
 
 async function codeCache(): Promise<CodeCache> {
-  const vm = await import("@conun/vm/pool");
+  const vm = await import("@conun/vm/internal/pool");
   const folder = conunPaths().pinnedCode;
   const cache = caches.get(folder) ?? new vm.CodeCache(folder);
   caches.set(folder, cache);

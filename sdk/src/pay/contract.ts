@@ -1,4 +1,4 @@
-import { payAddressesOf } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
 import { Interface, type InterfaceAbi, type Result, type TransactionRequest } from "ethers";
 import type { Client } from "../client/client.ts";
 import type { ReadOptions } from "../client/read.ts";

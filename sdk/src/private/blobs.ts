@@ -1,5 +1,6 @@
 // Programs and image layers of private jobs, encrypted as streams in constant memory.
-import { type Hex, toBytes } from "@conun/vm";
+import type { Hex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { LEAF_BYTES } from "../storage/cid.ts";
 import { storageError } from "../storage/errors.ts";
 import { CIPHER_OVERHEAD_BYTES, Cipher, paddedLength } from "./cipher.ts";

@@ -1,5 +1,5 @@
 // The cipher of all bulk data of private jobs: docs/design/formats.md, "Private jobs".
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;

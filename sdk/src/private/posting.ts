@@ -1,6 +1,7 @@
 // Encrypts a job before it is stored.
 
-import { concat, type Hex, inputRegion, toHex } from "@conun/vm";
+import { type Hex, inputRegion, toHex } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { lab } from "../extensions/requester.ts";

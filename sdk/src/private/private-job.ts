@@ -1,4 +1,5 @@
-import { concat, type Hex, type ProgramId, toBytes, toHex } from "@conun/vm";
+import { type Hex, type ProgramId, toHex } from "@conun/vm";
+import { concat, toBytes } from "@conun/vm/internal";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { decodeExtension } from "../protocol/extension.ts";

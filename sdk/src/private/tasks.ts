@@ -1,5 +1,6 @@
 // Inputs and results of a private job's tasks: docs/design/formats.md, "Private jobs".
-import { type Hex, INPUT_HEADER_BYTES, type TaskInput, taskSeed, toBytes } from "@conun/vm";
+import type { Hex, TaskInput } from "@conun/vm";
+import { INPUT_HEADER_BYTES, taskSeed, toBytes } from "@conun/vm/internal";
 import { min } from "../protocol/amounts.ts";
 import type { TaskLimits } from "../protocol/market.ts";
 import type { TaskResult } from "../storage/codec/outputs-bundle.ts";

@@ -1,4 +1,5 @@
-import { concat, keccak, TAGS, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat, keccak, TAGS, toBytes } from "@conun/vm/internal";
 import { ceilDiv, MILLION, min, PRICED_STEPS } from "./amounts.ts";
 import { isFilling } from "./filling.ts";
 import type { AuditStatus, JobSpec } from "./market.ts";

@@ -1,4 +1,4 @@
-import { keccak, toBytes } from "@conun/vm";
+import { keccak, toBytes } from "@conun/vm/internal";
 import { decodeExtension } from "./extension.ts";
 import type { ChainParameters, JobSpec } from "./market.ts";
 import type { Address, Hex } from "./primitives.ts";

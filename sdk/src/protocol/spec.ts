@@ -1,5 +1,6 @@
 import { jobMarketAbi } from "@conun/contracts";
-import { jobId as hashJobId, keccak, toBytes } from "@conun/vm";
+import { jobId as hashJobId } from "@conun/vm";
+import { keccak, toBytes } from "@conun/vm/internal";
 import { AbiCoder, ParamType } from "ethers";
 import { failure } from "../errors/failure.ts";
 import { decodeValue } from "./abi/decode.ts";

@@ -1,4 +1,4 @@
-import { isSuspended } from "@conun/vm";
+import { isSuspended } from "@conun/vm/internal";
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";

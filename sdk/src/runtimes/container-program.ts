@@ -1,5 +1,7 @@
 // The program of a container job: docs/design/formats.md, "Container programs".
-import { keccak, type ProgramId, tag, toHex } from "@conun/vm";
+
+import { type ProgramId, toHex } from "@conun/vm";
+import { keccak, tag } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import { failure } from "../errors/failure.ts";
 import { makerNeededBy } from "./gpu-makers.ts";

@@ -1,5 +1,7 @@
 // How a container task reports a failure: docs/design/containers.md, "Results".
-import { ContainerTrap, type TaskResult, TrapReason } from "@conun/vm";
+
+import { type TaskResult, TrapReason } from "@conun/vm";
+import { ContainerTrap } from "@conun/vm/internal";
 import { plainLine } from "../logs/lines.ts";
 import { missingNetwork } from "./missing-network.ts";
 

@@ -1,4 +1,4 @@
-import { isResumable } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
 import { pinOnce } from "../pinning.ts";
 import type { TaskRuntime } from "../requester/local/chosen-runtime.ts";
 import { isContainerProgram } from "./container-program.ts";

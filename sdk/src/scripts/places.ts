@@ -1,4 +1,4 @@
-import { placesIn } from "@conun/vm/pack";
+import { placesIn } from "@conun/vm/internal/pack";
 import { decode } from "@jridgewell/sourcemap-codec";
 import * as z from "zod/mini";
 

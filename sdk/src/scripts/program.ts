@@ -1,12 +1,6 @@
 import { HostFailure } from "@conun/vm";
-import {
-  type Preparer,
-  packProgram,
-  runHere,
-  type ScriptLanguage,
-  scriptProgram,
-  snapshotScript,
-} from "@conun/vm/pack";
+import { type Preparer, runHere, snapshotScript } from "@conun/vm/internal/pack";
+import { packProgram, type ScriptLanguage, scriptProgram } from "@conun/vm/pack";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { failure } from "../errors/failure.ts";

@@ -1,5 +1,5 @@
 /** How the tasks of one job have ended, and where and when they ran, for a reader who downloads no outputs. */
-import { isSuspended, trapName } from "@conun/vm";
+import { isSuspended, trapName } from "@conun/vm/internal";
 import { mapAtOnce } from "../concurrent.ts";
 import { hasStoredOutput } from "../files/stored-output.ts";
 import { decodePiece, type TaskEnd } from "../logs/chunk.ts";

@@ -1,10 +1,9 @@
 export { csvLine } from "./csv-line.ts";
-export { TableError, type TableProblem } from "./error.ts";
-export { type HeadOptions, type TableHead, tableHead } from "./head.ts";
-export { type JsonMember, jsonMembers } from "./json-members.ts";
-export type { CsvRecord, TableLines, WrittenRecord } from "./records.ts";
-export { ResultColumns, type ResultColumnsOptions } from "./result-columns.ts";
-export { cellsOfInput, type RowForm, rowWriter } from "./row-form.ts";
-export { rowText, type SummaryLines, tableRecords, tableRows } from "./rows.ts";
+export { TableError } from "./error.ts";
+export { tableHead } from "./head.ts";
+export { jsonMembers } from "./json-members.ts";
+export { ResultColumns } from "./result-columns.ts";
+export { cellsOfInput, rowWriter } from "./row-form.ts";
+export { rowText, tableRecords, tableRows } from "./rows.ts";
 export { isNumberCell } from "./summaries.ts";
-export { type RowTrial, tryRowForms } from "./try-row-forms.ts";
+export { tryRowForms } from "./try-row-forms.ts";

@@ -1,6 +1,7 @@
 import { conunTokenAbi, type Deployment, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
 import { deployWith } from "@conun/contracts/deploy";
-import { assignmentId, commitment, RESULT_KINDS, resultTree, toHex } from "@conun/vm";
+import { assignmentId, commitment, resultTree, toHex } from "@conun/vm";
+import { RESULT_KINDS } from "@conun/vm/internal";
 import { type Eip1193Provider, hexlify, MaxUint256, randomBytes, toBeHex, ZeroAddress, ZeroHash } from "ethers";
 import { con, toUnits } from "../protocol/amounts.ts";
 import type { JobSpec } from "../protocol/market.ts";

@@ -1,14 +1,7 @@
 import { resultTree, toHex } from "@conun/vm";
 import { expect } from "chai";
-import {
-  type Address,
-  type ClaimedReward,
-  type Client,
-  getRestingRewards,
-  Job,
-  pledgeRoot,
-  settle,
-} from "../../src/index.ts";
+import { type Address, type Client, getRestingRewards, Job, pledgeRoot, settle } from "../../src/index.ts";
+import type { ClaimedReward } from "../../src/requester/settle/claims.ts";
 import { refuteBySilence } from "./lib/opponents.ts";
 import { GameStage, type Staged } from "./lib/stage.ts";
 

@@ -1,18 +1,6 @@
 import { readFile } from "node:fs/promises";
-import {
-  CHUNK_BYTES,
-  chunkCount,
-  inputRoot,
-  keccak,
-  lower,
-  outputRoot,
-  pin,
-  type ResultLeaf,
-  resultTree,
-  taskPath,
-  tasksRoot,
-  toHex,
-} from "@conun/vm";
+import { inputRoot, lower, outputRoot, pin, type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { CHUNK_BYTES, chunkCount, keccak, taskPath, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import { AbiCoder, id, keccak256 } from "ethers";
 import * as fc from "fast-check";

@@ -1,4 +1,5 @@
-import { keccak, type ResultLeaf, resultLeafHash, resultTree, TRACE_STEPS, toHex, treeDepth } from "@conun/vm";
+import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { keccak, resultLeafHash, TRACE_STEPS, treeDepth } from "@conun/vm/internal";
 import { expect } from "chai";
 import { AbiCoder, id, keccak256, TypedDataEncoder, verifyTypedData, Wallet } from "ethers";
 import * as fc from "fast-check";

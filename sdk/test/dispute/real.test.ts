@@ -1,6 +1,5 @@
 import { readFile } from "node:fs/promises";
 import {
-  concat,
   initialOpening,
   inputRegion,
   inputRoot,
@@ -9,13 +8,9 @@ import {
   readStepProof,
   resultTree,
   stepProofRoots,
-  TaskTrace,
-  type TraceEnd,
-  taskPath,
-  tasksRoot,
-  toBytes,
   toHex,
 } from "@conun/vm";
+import { concat, TaskTrace, type TraceEnd, taskPath, tasksRoot, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import { pickOf } from "../../src/dispute/game/midpoints.ts";
 import { leafFields, openingOf } from "../../src/dispute/game/opening.ts";

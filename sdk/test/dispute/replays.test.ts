@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import { abortable, sleep } from "../../src/abort.ts";
-import type { Address, DisputeSource } from "../../src/index.ts";
+import type { DisputeSource } from "../../src/dispute/source.ts";
+import type { Address } from "../../src/index.ts";
 import { Opponent, wanderer } from "./lib/opponents.ts";
 import { GameStage, type Staged, type StagedTask, sourceOf } from "./lib/stage.ts";
 

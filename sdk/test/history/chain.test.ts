@@ -2,19 +2,10 @@ import { expect } from "chai";
 import { blockAt, newestBlock } from "../../src/client/head.ts";
 import { startOf } from "../../src/history/blocks.ts";
 import { reachOf } from "../../src/history/chain/log.ts";
+import type { HistoryCursor } from "../../src/history/chain/read.ts";
 import { firstBlockSince } from "../../src/history/first-block.ts";
 import { percentilesOf, threeDigits } from "../../src/history/percentiles.ts";
-import {
-  type Address,
-  type Client,
-  con,
-  fund,
-  getCredit,
-  getJobState,
-  History,
-  type HistoryCursor,
-  type JobId,
-} from "../../src/index.ts";
+import { type Address, type Client, con, fund, getCredit, getJobState, History, type JobId } from "../../src/index.ts";
 import { BOND } from "../dispute/lib/stage.ts";
 import { Loopback } from "./loopback.ts";
 import { makeWorld, type World } from "./world.ts";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
+import type { ClientDeployment } from "../../src/client/client.ts";
 import { Chronicle, job, jobsPage, MOST_RESULTS, SubgraphUnusable, work } from "../../src/history/index.ts";
 import { parametersOf } from "../../src/history/subgraph/parameters.ts";
-import type { ClientDeployment } from "../../src/index.ts";
 import { Loopback } from "./loopback.ts";
 
 interface Asked {

@@ -1,12 +1,7 @@
-import {
-  type Address,
-  type Client,
-  type ClientDeployment,
-  History,
-  type HistoryOptions,
-  type JobId,
-  type ListPlace,
-} from "../../src/index.ts";
+import type { ClientDeployment } from "../../src/client/client.ts";
+import type { ListPlace } from "../../src/history/page.ts";
+import type { HistoryOptions } from "../../src/history/questions.ts";
+import { type Address, type Client, History, type JobId } from "../../src/index.ts";
 import type { World } from "./world.ts";
 
 /** What questions about a {@link World} name. */

@@ -2,13 +2,9 @@ import type { ServerResponse } from "node:http";
 import { expect } from "chai";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../test/lib/deployed.ts";
-import {
-  type Client,
-  type ClientDeployment,
-  createClient,
-  getMarketEvents,
-  type MarketEvent,
-} from "../../src/index.ts";
+import type { ClientDeployment } from "../../src/client/client.ts";
+import { type Client, createClient, getMarketEvents } from "../../src/index.ts";
+import type { MarketEvent } from "../../src/protocol/events.ts";
 import type { RpcPayload } from "../../src/rpc/transport.ts";
 import { Loopback } from "./loopback.ts";
 

@@ -8,7 +8,6 @@ import {
   con,
   concedeGame,
   expire,
-  type Game,
   type Hex,
   type JobSpec,
   post,
@@ -16,6 +15,7 @@ import {
   transfer,
   withdraw,
 } from "../../src/index.ts";
+import type { Game } from "../../src/protocol/dispute.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import { CLOCKS, GameStage, type Staged } from "../dispute/lib/stage.ts";
 

@@ -1,5 +1,5 @@
 import { equal } from "node:assert/strict";
-import { httpProvider } from "@conun/contracts/deploy";
+import { httpProvider } from "@conun/contracts/internal/deploy";
 import { openPayChain } from "../../../test/lib/pay-chain.ts";
 import { heightsOf } from "../../src/pay/chain.ts";
 

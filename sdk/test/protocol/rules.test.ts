@@ -1,13 +1,15 @@
 import { expect } from "chai";
 import { AbiCoder, id, keccak256, toBeHex } from "ethers";
 import * as fc from "fast-check";
-import type { AssignmentState, AssignmentStatus, BatchState, Hex, JobId, JobSpec } from "../../src/index.ts";
+import type { Hex, JobId, JobSpec } from "../../src/index.ts";
 import { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "../../src/protocol/audits.ts";
 import { isBarred, untouched } from "../../src/protocol/batch.ts";
 import { auditEnd, begins, canBeJoined, fillEnd, isFilled, nextAttempt } from "../../src/protocol/filling.ts";
+import type { AssignmentStatus } from "../../src/protocol/market.ts";
 import { NOBODY } from "../../src/protocol/primitives.ts";
 import { revealDeadline } from "../../src/protocol/revealing.ts";
 import { firstSlots, isAuditSlot, quorum } from "../../src/protocol/slots.ts";
+import type { AssignmentState, BatchState } from "../../src/protocol/state.ts";
 import { hasQuorum } from "../../src/protocol/votes.ts";
 import "../../../test/lib/seed.ts";
 

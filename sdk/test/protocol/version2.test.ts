@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import * as fc from "fast-check";
-import type { AssignmentState, Hex, JobSpec } from "../../src/index.ts";
+import type { Hex, JobSpec } from "../../src/index.ts";
 import {
   backupAttempt,
   decodeExtension,
@@ -10,6 +10,7 @@ import {
   windowSeconds,
 } from "../../src/protocol/index.ts";
 import { NOBODY } from "../../src/protocol/primitives.ts";
+import type { AssignmentState } from "../../src/protocol/state.ts";
 import "../../../test/lib/seed.ts";
 
 const SOMEBODY: Hex = `0x${"05".repeat(20)}`;

@@ -1,4 +1,5 @@
-import { inputRegion, keccak, RESULT_KINDS, type ResultKind, resultTree, toHex } from "@conun/vm";
+import { inputRegion, resultTree, toHex } from "@conun/vm";
+import { keccak, RESULT_KINDS, type ResultKind } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { decodeInputsChunk, encodeInputsChunk } from "../../src/storage/codec/inputs-chunk.ts";

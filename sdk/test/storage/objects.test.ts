@@ -1,13 +1,5 @@
-import {
-  inputRegion,
-  inputRoots,
-  parseInputRegion,
-  type TaskInput,
-  taskSeed,
-  tasksRoot,
-  toHex,
-  verifyTask,
-} from "@conun/vm";
+import { inputRegion, inputRoots, type TaskInput, toHex, verifyTask } from "@conun/vm";
+import { parseInputRegion, taskSeed, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { CID } from "multiformats/cid";

@@ -1,14 +1,6 @@
 import { readFileSync } from "node:fs";
-import {
-  chunkRoot,
-  type Hex,
-  inputRoots,
-  RESULT_KINDS,
-  type ResultKind,
-  tasksRootOfChunks,
-  toBytes,
-  toHex,
-} from "@conun/vm";
+import { type Hex, inputRoots, toHex } from "@conun/vm";
+import { chunkRoot, RESULT_KINDS, type ResultKind, tasksRootOfChunks, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import { rawCid } from "../../src/storage/cid.ts";
 import { decodeInputsChunk, encodeInputsChunk } from "../../src/storage/codec/inputs-chunk.ts";

@@ -1,16 +1,16 @@
-import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/deploy";
+import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/internal/deploy";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { assignmentId, commitment, compileProgram, pin, Runner, toHex } from "@conun/vm";
 import { id, Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../test/lib/deployed.ts";
+import type { ClientDeployment } from "../../src/client/client.ts";
 import {
   type Address,
   type AllotmentId,
   approve,
   authorise,
   type Client,
-  type ClientDeployment,
   type ClientOptions,
   type ConnectOptions,
   Conun,

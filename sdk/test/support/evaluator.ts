@@ -1,7 +1,10 @@
 import { type BuildOptions, buildProgram, conunPaths } from "@conun/sdk/node";
-import { inputRegion, taskSeed } from "@conun/vm";
-import { type ScriptLanguage, splitOutput } from "@conun/vm/pack";
-import { createPool, type Pool } from "@conun/vm/pool";
+import { inputRegion } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
+import { splitOutput } from "@conun/vm/internal/pack";
+import type { Pool } from "@conun/vm/internal/pool";
+import type { ScriptLanguage } from "@conun/vm/pack";
+import { createPool } from "@conun/vm/pool";
 
 const SCRIPTS = {
   python: "import sys\nexec(sys.stdin.read())",

@@ -1,6 +1,7 @@
 import { Interface, toQuantity } from "ethers";
 import { RpcService, type ServiceFaults } from "../../../test/lib/rpc/service.ts";
-import { type Client, contractEvents, EventReader, type Page, type TokenEvent } from "../../src/index.ts";
+import { type Client, contractEvents, EventReader, type Page } from "../../src/index.ts";
+import type { TokenEvent } from "../../src/protocol/events.ts";
 import type { Bench } from "./bench.ts";
 
 const TOKEN = new Interface(["function approve(address, uint256)"]);

@@ -1,5 +1,5 @@
 import { conunTimelockAbi } from "@conun/contracts";
-import { resolverDecision } from "@conun/contracts/deploy";
+import { resolverDecision } from "@conun/contracts/internal/deploy";
 import { assignmentId, commitment, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
 import type * as fc from "fast-check";

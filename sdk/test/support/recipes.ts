@@ -2,7 +2,8 @@
 import { fileURLToPath } from "node:url";
 import { buildProgram, conunPaths, isBuilt, recipes } from "@conun/sdk/node";
 import { inputRegion } from "@conun/vm";
-import { createPool, type Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 
 /** With the memory that a job has by default. */

@@ -4,8 +4,9 @@ import { basename, join } from "node:path";
 import { DEFAULT_LIMITS } from "@conun/sdk";
 import { buildProgram, conunPaths } from "@conun/sdk/node";
 import { inputRegion } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
-import { createPool, type Pool } from "@conun/vm/pool";
+import { splitOutput } from "@conun/vm/internal/pack";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { writeFiles } from "../../src/node/packages/folders.ts";
 

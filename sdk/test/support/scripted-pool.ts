@@ -1,4 +1,5 @@
-import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
+import { assignmentId, commitment, toHex } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm/internal";
 import { sleep } from "../../src/abort.ts";
 import {
   claim,

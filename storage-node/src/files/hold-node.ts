@@ -1,7 +1,7 @@
 // A hold is a pinned UnixFS file that consists of a label and the files that it keeps. So each job has pins of its own, and a
 // group copies them like any other content.
 import type { FileOwner } from "@conun/sdk/internal/pools";
-import { DAG_PB, decodeFileNode, parseCid, type Stored } from "@conun/sdk/storage/parts";
+import { DAG_PB, decodeFileNode, parseCid, type Stored } from "@conun/sdk/internal/storage";
 import { CID } from "multiformats/cid";
 import { sha256 } from "multiformats/hashes/sha2";
 

@@ -1,5 +1,5 @@
 import { type FileOwner, type HeldStorage, mapAtOnce, rawCid } from "@conun/sdk/internal/pools";
-import { DAG_PB, type GetBlock, parseCid, StorageError, type Stored, storageError } from "@conun/sdk/storage/parts";
+import { DAG_PB, type GetBlock, parseCid, StorageError, type Stored, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import type { CID } from "multiformats/cid";
 import { type BlockFiles, cidOf, hashOf } from "../block-files.ts";

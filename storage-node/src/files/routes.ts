@@ -9,7 +9,7 @@ import {
   NO_JOB,
   signerOfMessage,
 } from "@conun/sdk/internal/pools";
-import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import { PART } from "../group-interface.ts";

@@ -2,7 +2,7 @@
 
 import { DAY_MS } from "@conun/sdk/internal";
 import { escrowFor, type Room } from "@conun/sdk/internal/pools";
-import { parseCid, type StorageLogger } from "@conun/sdk/storage/parts";
+import { parseCid, type StorageLogger } from "@conun/sdk/internal/storage";
 import { FILE_BYTES, hashOf } from "../block-files.ts";
 import type { Opened } from "../helia-storage.ts";
 

@@ -1,5 +1,5 @@
 import { type Claim, loadEscrows, mapAtOnce, type NetworkLookup, type Room } from "@conun/sdk/internal/pools";
-import { reasonOf, type StorageLogger, storageError } from "@conun/sdk/storage/parts";
+import { reasonOf, type StorageLogger, storageError } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import type { Eviction } from "../block-files.ts";
 import type { Roster } from "../group/roster.ts";

@@ -7,7 +7,7 @@ import {
   MAX_MANIFEST_BYTES,
   manifestObjects,
   type Storage,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import { maxObjectsOf, type Reference, type Sponsor } from "./sponsors.ts";
 
 /** More than an entry of an inputs' index takes. */

@@ -1,7 +1,15 @@
 // docs/reference/storage.md, "Release of checkpoints".
 
 import { FILE_REQUEST, freeMessage, signerOfMessage } from "@conun/sdk/internal/pools";
-import { type GroupMember, parseCid, readJson, readRange, send, storageError, within } from "@conun/sdk/storage/parts";
+import {
+  type GroupMember,
+  parseCid,
+  readJson,
+  readRange,
+  send,
+  storageError,
+  within,
+} from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { hashOf } from "../block-files.ts";
 import { PART, type Release } from "../group-interface.ts";

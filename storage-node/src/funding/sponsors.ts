@@ -1,7 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { backoffDelay, DAY_MS } from "@conun/sdk/internal";
 import type { EscrowEvent, EscrowRange } from "@conun/sdk/internal/pools";
-import { parseCid } from "@conun/sdk/storage/parts";
+import { parseCid } from "@conun/sdk/internal/storage";
 import type { Ledger } from "../ledger.ts";
 
 /** A row of `sponsors`: see tables.ts. */

@@ -11,7 +11,7 @@ import {
   signerOfDigest,
   storageError,
   within,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import type { Entry } from "./entries.ts";
 import type { Roster } from "./roster.ts";

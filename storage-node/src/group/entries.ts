@@ -1,4 +1,4 @@
-import { type ExpectedJob, type OutputsPush, parseCid, type SignedBundle } from "@conun/sdk/storage/parts";
+import { type ExpectedJob, type OutputsPush, parseCid, type SignedBundle } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import type { Ledger } from "../ledger.ts";

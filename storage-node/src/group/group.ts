@@ -6,7 +6,7 @@ import {
   type StorageLogger,
   type StorageServiceOptions,
   storageError,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import { Funding } from "../funding/funding.ts";
 import type { HeliaStorage, Opened } from "../helia-storage.ts";

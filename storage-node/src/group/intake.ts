@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type GroupMember, LEAF_BYTES, StorageError, type StorageLogger } from "@conun/sdk/storage/parts";
+import { type GroupMember, LEAF_BYTES, StorageError, type StorageLogger } from "@conun/sdk/internal/storage";
 import pLimit from "p-limit";
 import { bundleRoot } from "../bundle-root.ts";
 import type { Funding } from "../funding/funding.ts";

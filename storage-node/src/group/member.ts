@@ -4,7 +4,7 @@ import {
   type StorageServiceOptions,
   signerOfKey,
   storageError,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import type { Opened, Surroundings } from "../helia-storage.ts";
 import type { KeeperKey } from "../keeper-key.ts";

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { GroupMember } from "@conun/sdk/storage/parts";
+import type { GroupMember } from "@conun/sdk/internal/storage";
 
 /** Content is placed by shards, not one by one: two members compare all that they share by one digest for each. */
 const CONTENT_SHARDS = 1024;

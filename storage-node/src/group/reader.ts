@@ -12,7 +12,7 @@ import {
   send,
   storageError,
   within,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import type { CID } from "multiformats/cid";
 import { shardOfContent } from "./placement.ts";
 import type { Roster } from "./roster.ts";

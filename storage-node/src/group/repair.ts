@@ -1,5 +1,5 @@
 import { setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
-import type { GroupMember } from "@conun/sdk/storage/parts";
+import type { GroupMember } from "@conun/sdk/internal/storage";
 import { type Item, PAGE } from "./inventory.ts";
 import { SHARDS } from "./placement.ts";
 import { type SpreadParts, spread } from "./spread.ts";

@@ -1,4 +1,4 @@
-import { type GroupMember, type GroupOptions, isHttpAddress, type StorageLogger } from "@conun/sdk/storage/parts";
+import { type GroupMember, type GroupOptions, isHttpAddress, type StorageLogger } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { Placement } from "./placement.ts";
 

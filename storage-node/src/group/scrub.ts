@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { StorageError } from "@conun/sdk/storage/parts";
+import { StorageError } from "@conun/sdk/internal/storage";
 import { type BlockFiles, cidOf } from "../block-files.ts";
 import type { Ledger } from "../ledger.ts";
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { firstOf, within } from "@conun/sdk/storage/parts";
+import { firstOf, within } from "@conun/sdk/internal/storage";
 import { shardOfContent } from "./placement.ts";
 import type { SpreadParts } from "./spread.ts";
 

@@ -1,4 +1,4 @@
-import type { GroupMember } from "@conun/sdk/storage/parts";
+import type { GroupMember } from "@conun/sdk/internal/storage";
 import type { Calls } from "./calls.ts";
 import { untilOf } from "./entries.ts";
 import type { Inventory, Item } from "./inventory.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
 import { backoffDelay } from "@conun/sdk/internal";
-import type { GroupMember, StorageLogger } from "@conun/sdk/storage/parts";
+import type { GroupMember, StorageLogger } from "@conun/sdk/internal/storage";
 import type { Funding } from "../funding/funding.ts";
 import { Repair, type RepairParts } from "./repair.ts";
 import type { Scrub } from "./scrub.ts";

@@ -2,7 +2,7 @@ import { mkdir, open, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { writeAtomic } from "@conun/sdk/internal/node";
 import { CHECKPOINT_LIMITS, type CheckpointRecord, checkpointRecordSchema } from "@conun/sdk/internal/pools";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import type { JobFiles } from "../files/job-files.ts";
 

@@ -9,7 +9,7 @@ import {
   signerOfCheckpoint,
   signerOfMessage,
 } from "@conun/sdk/internal/pools";
-import { SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import { SIGNATURE_HEADER, storageError } from "@conun/sdk/internal/storage";
 import type * as z from "zod/mini";
 import { type Call, parseBody, readBody } from "../http-call.ts";
 import { whole } from "../job-routes.ts";

@@ -11,7 +11,7 @@ import {
   signerOfMessage,
   ticketMessage,
 } from "@conun/sdk/internal/pools";
-import { storageError, within } from "@conun/sdk/storage/parts";
+import { storageError, within } from "@conun/sdk/internal/storage";
 import { BusyError } from "../gate.ts";
 import type { CheckpointCopies } from "./checkpoint-copies.ts";
 import { GRACE_SECONDS, LeaseBook, type Leased } from "./lease-book.ts";

@@ -1,7 +1,7 @@
 // The requests of docs/reference/storage.md, "Mailbox".
 
 import { type LeaseMessage, MAILBOX_LIMITS } from "@conun/sdk/internal/pools";
-import { listOf, storageError } from "@conun/sdk/storage/parts";
+import { listOf, storageError } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
 import { optionsOf } from "../http-options.ts";

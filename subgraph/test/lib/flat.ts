@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import * as abis from "@conun/contracts";
+import * as abis from "@conun/contracts/internal";
 import { parse, stringify } from "yaml";
 
 /** A parameter of an event, as an ABI has it. */

@@ -13,7 +13,6 @@ import {
   collectDemand,
   collectFees,
   con,
-  type Demand,
   deliver,
   demandAfter,
   demandChunk,
@@ -31,6 +30,7 @@ import {
   withdraw,
   withdrawUnbonded,
 } from "@conun/sdk";
+import type { Demand } from "@conun/sdk/internal";
 import { outputRoot, type ResultLeaf, resultTree } from "@conun/vm";
 import { begun, stranger } from "../../../test/lib/dispute/affair.ts";
 import { sayTree } from "../../../test/lib/dispute/forged-tree.ts";

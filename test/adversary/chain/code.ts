@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as artifacts from "@conun/contracts/artifacts";
-import * as today from "@conun/contracts/deploy";
+import * as artifacts from "@conun/contracts/internal/artifacts";
+import * as today from "@conun/contracts/internal/deploy";
 import type { Artifact, IgnitionModule } from "@nomicfoundation/ignition-core";
 import JSON5 from "json5";
 import { compiled, folderOf } from "./commit.ts";

@@ -1,5 +1,6 @@
-import { type Address, payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
-import { artifactOf, payCode } from "@conun/contracts/deploy";
+import { type Address, X402_ADDRESSES } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
+import { artifactOf, payCode } from "@conun/contracts/internal/deploy";
 import { id } from "ethers";
 import type { AbiItem } from "../../../sdk/src/protocol/abi/types.ts";
 import { DAY } from "../world/prices.ts";

@@ -1,4 +1,4 @@
-import { artifactOf } from "@conun/contracts/deploy";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { MaxUint256 } from "ethers";
 import type { AbiItem } from "../../../sdk/src/protocol/abi/types.ts";
 import type { Address } from "../../../sdk/src/protocol/primitives.ts";

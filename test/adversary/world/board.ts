@@ -1,4 +1,5 @@
-import { assignmentId, commitment, toBytes } from "@conun/vm";
+import { assignmentId, commitment } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { concat, id, keccak256, toBeHex } from "ethers";
 import { type BatchEvent, reduceBatch, untouched } from "../../../sdk/src/protocol/batch.ts";
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";

@@ -1,4 +1,4 @@
-import { ALLOCATIONS, FOUNDATION_CON, handoverDecision, SALE_CON } from "@conun/contracts/deploy";
+import { ALLOCATIONS, FOUNDATION_CON, handoverDecision, SALE_CON } from "@conun/contracts/internal/deploy";
 import { buildModule, type DeploymentParameters, deploy, type IgnitionModule } from "@nomicfoundation/ignition-core";
 import { id, MaxUint256, Wallet } from "ethers";
 import type { AbiItem } from "../../../sdk/src/protocol/abi/types.ts";

@@ -1,21 +1,17 @@
 import {
   compileProgram,
-  concat,
   initialOpening,
   inputRegion,
   inputRoot,
-  keccak,
   lower,
   outputRoot,
   pin,
   type ResultLeaf,
   Runner,
   resultTree,
-  TaskTrace,
-  taskPath,
-  tasksRoot,
   toHex,
 } from "@conun/vm";
+import { concat, keccak, TaskTrace, taskPath, tasksRoot } from "@conun/vm/internal";
 import {
   type Answer,
   answerCode,

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { disputeGameAbi, iJobMarketAbi } from "@conun/contracts";
+import { disputeGameAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
 import { Interface, Transaction } from "ethers";
 import { RpcService } from "../../lib/rpc/service.ts";
 

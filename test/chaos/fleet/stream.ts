@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Conun, con, type Job, type JobOptions, type JobState } from "@conun/sdk";
+import { type Conun, con, type Job, type JobState } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import { exits } from "../../../vm/test/lib/programs.ts";
 import { MIXER_JOB } from "../../lib/market.ts";
 

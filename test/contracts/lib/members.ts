@@ -1,5 +1,5 @@
 import { membersAbi } from "@conun/contracts";
-import { artifactOf } from "@conun/contracts/deploy";
+import { artifactOf } from "@conun/contracts/internal/deploy";
 import { concat, hexlify, Interface, id, toQuantity, ZeroAddress } from "ethers";
 import { SEAT_CHANGED, type SeatLog, seatChanges } from "../../../network-node/src/consensus/seats.ts";
 import { At, type Chain, type Log, type Receipt } from "./chain.ts";

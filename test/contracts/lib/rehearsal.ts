@@ -1,7 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Deployment, parseDeployment } from "@conun/contracts";
+import type { Deployment } from "@conun/contracts";
+import { parseDeployment } from "@conun/contracts/internal";
 import { expect } from "chai";
 import { type RunResult, run } from "../../../scripts/lib/run.ts";
 import { at } from "../../../scripts/lib/workspace.ts";

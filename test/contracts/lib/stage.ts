@@ -1,5 +1,6 @@
 import { conunTokenAbi, type Deployment, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import { type ConunParameters, deployWith, parametersOf } from "@conun/contracts/deploy";
+import { deployWith } from "@conun/contracts/deploy";
+import { type ConunParameters, parametersOf } from "@conun/contracts/internal/deploy";
 import { Interface, MaxUint256, ZeroAddress, ZeroHash } from "ethers";
 import { At, type Chain, startChain } from "./chain.ts";
 

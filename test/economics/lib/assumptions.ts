@@ -1,4 +1,4 @@
-import type { parametersOf } from "@conun/contracts/deploy";
+import type { parametersOf } from "@conun/contracts/internal/deploy";
 import { DEFAULT_PRICES } from "../../../sdk/src/requester/plan/default-prices.ts";
 
 /** A chain whose parameters are in `ignition/parameters`. */

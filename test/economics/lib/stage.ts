@@ -6,7 +6,8 @@ import {
   jobMarketAbi,
   workerRegistryAbi,
 } from "@conun/contracts";
-import { type ConunParameters, deployWith, parametersOf, resolverDecision } from "@conun/contracts/deploy";
+import { deployWith } from "@conun/contracts/deploy";
+import { type ConunParameters, parametersOf, resolverDecision } from "@conun/contracts/internal/deploy";
 import { Interface, type InterfaceAbi, MaxUint256, toQuantity } from "ethers";
 import hre from "hardhat";
 import { At, type Chain, Refusal } from "../../contracts/lib/chain.ts";

@@ -1,4 +1,5 @@
-import { type Image, inputRegion, lower, type PinnedProgram, pin, TaskTrace, type TraceEnd } from "@conun/vm";
+import { type Image, inputRegion, lower, type PinnedProgram, pin } from "@conun/vm";
+import { TaskTrace, type TraceEnd } from "@conun/vm/internal";
 import type { TaskLimits } from "../../../sdk/src/protocol/market.ts";
 import { mixed, mixer, mixerInput } from "../../lib/programs.ts";
 

@@ -1,16 +1,5 @@
-import {
-  concat,
-  initialOpening,
-  inputRoot,
-  keccak,
-  type ResultLeaf,
-  type ResultTree,
-  resultTree,
-  type TraceEnd,
-  taskPath,
-  tasksRoot,
-  toHex,
-} from "@conun/vm";
+import { initialOpening, inputRoot, type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
+import { concat, keccak, type TraceEnd, taskPath, tasksRoot } from "@conun/vm/internal";
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import type { Hex } from "../../../sdk/src/protocol/primitives.ts";
 import { prepareSubject, type Subject } from "./subject.ts";

@@ -1,4 +1,5 @@
-import { type AssignmentState, Conun, getJob, type Job, type JobState, sameAddress } from "@conun/sdk";
+import { Conun, getJob, type Job, type JobState, sameAddress } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { dataSlice, id, zeroPadValue } from "ethers";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import type { User } from "./user.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AssignmentState } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { fetchLeased } from "../../../sdk/src/mailbox/http.ts";
 import { until } from "../../lib/until.ts";

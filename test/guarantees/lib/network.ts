@@ -1,4 +1,4 @@
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import { addPoolMember, type Client, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
 import { expect } from "chai";
 import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";

@@ -1,4 +1,5 @@
-import { type Client, challenge, createClient, type Game, type Hex, type JobOptions } from "@conun/sdk";
+import { type Client, challenge, createClient, type Hex } from "@conun/sdk";
+import type { Game, JobOptions } from "@conun/sdk/internal";
 import type { Market } from "../market.ts";
 import { mixer, mixerInput } from "../programs.ts";
 import type { Stage } from "../scenario.ts";

@@ -1,4 +1,5 @@
-import { concat, keccak, outputRoot, type ResultKind, regionDepth, TAGS, type TraceEnd, zeroSubtree } from "@conun/vm";
+import { outputRoot } from "@conun/vm";
+import { concat, keccak, type ResultKind, regionDepth, TAGS, type TraceEnd, zeroSubtree } from "@conun/vm/internal";
 import { regionTree } from "../../../vm/src/trees/region.ts";
 
 /** What a worker says of a task beside the truth. */

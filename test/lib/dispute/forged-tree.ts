@@ -1,4 +1,5 @@
-import { concat, keccak, type ResultLeaf, resultLeafHash, resultRoot, type SumNode, TAGS, treeDepth } from "@conun/vm";
+import { type ResultLeaf, resultRoot, type SumNode } from "@conun/vm";
+import { concat, keccak, resultLeafHash, TAGS, treeDepth } from "@conun/vm/internal";
 
 /** A result tree as somebody says it is; nothing of it need be right. */
 export interface SaidTree {

@@ -9,20 +9,20 @@ import {
   commit,
   createClient,
   fromUnits,
-  type Game,
   getAccount,
   type Hex,
   type Job,
   type JobSpec,
-  type Opening,
   openGame,
   reveal,
   setMarketCap,
   stake,
   toUnits,
 } from "@conun/sdk";
+import type { Game, Opening } from "@conun/sdk/internal";
 import { httpStorage, publishOutputs } from "@conun/sdk/storage";
-import { assignmentId, commitment, type ResultLeaf, toBytes, toHex } from "@conun/vm";
+import { assignmentId, commitment, type ResultLeaf, toHex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { toBeHex } from "ethers";
 import type { Market } from "../market.ts";
 import { until } from "../until.ts";

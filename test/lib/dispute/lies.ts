@@ -1,4 +1,5 @@
-import { con, type Job, type Verdict } from "@conun/sdk";
+import { con, type Job } from "@conun/sdk";
+import type { Verdict } from "@conun/sdk/internal";
 import type { ResultLeaf } from "@conun/vm";
 import { expect } from "chai";
 import { mixerInput } from "../programs.ts";

@@ -3,9 +3,7 @@ import {
   burnQuarantined,
   type Client,
   con,
-  type DisputeEvent,
   fromUnits,
-  type Game,
   getAccount,
   getBalance,
   getBondCredit,
@@ -16,10 +14,10 @@ import {
   getRestingRewards,
   type Hex,
   isContractError,
-  type RegistryEvent,
   readContract,
   toUnits,
 } from "@conun/sdk";
+import type { DisputeEvent, Game, RegistryEvent } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { chainTime } from "../../../sdk/src/client/time.ts";
 import { eventsOf } from "../market.ts";

@@ -1,4 +1,5 @@
-import { con, type JobOptions } from "@conun/sdk";
+import { con } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { accuseByHand, affair, begun, stranger } from "./affair.ts";
 import { endOf, expectRefuted, expectWhole } from "./money.ts";

@@ -5,8 +5,6 @@ import {
   clockEnd,
   divideGame,
   follow,
-  type Game,
-  type GameClock,
   getDisputeEvents,
   getGameClock,
   type Hex,
@@ -14,18 +12,16 @@ import {
   leafFields,
   midpointSteps,
   NEW_TRAIL,
-  type Opening,
   openGame,
-  type PathNode,
   pickAndProve,
   pickOf,
   pickPart,
   proveGame,
   type Segment,
-  type Trail,
   trailEvent,
   ZERO_HASH,
 } from "@conun/sdk";
+import type { Game, GameClock, Opening, PathNode, Trail } from "@conun/sdk/internal";
 import { toHex } from "@conun/vm";
 import { ROUNDS } from "../../../sdk/src/dispute/game/rounds.ts";
 import type { Market } from "../market.ts";

@@ -1,4 +1,5 @@
-import { con, type Job, type JobOptions, type Program } from "@conun/sdk";
+import { con, type Job, type Program } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import { expect } from "chai";
 import type { Hardfork } from "../hardfork.ts";
 import type { Hire } from "../market.ts";

@@ -1,6 +1,7 @@
 import type { Hex } from "@conun/sdk";
-import type { TaskResult } from "@conun/sdk/storage";
-import { type ResultLeaf, type TraceEnd, toHex } from "@conun/vm";
+import type { TaskResult } from "@conun/sdk/internal/storage";
+import { type ResultLeaf, toHex } from "@conun/vm";
+import type { TraceEnd } from "@conun/vm/internal";
 import { forgeEnd, type Lie } from "./forged-end.ts";
 import { leafOf, stateAt, type Task, type Truth } from "./truth.ts";
 

@@ -1,5 +1,7 @@
-import { type Hex, type Job, type JobMaterial, type JobSpec, storageSource } from "@conun/sdk";
-import { httpStorage, type TaskResult } from "@conun/sdk/storage";
+import { type Hex, type Job, type JobSpec, storageSource } from "@conun/sdk";
+import type { JobMaterial } from "@conun/sdk/internal";
+import type { TaskResult } from "@conun/sdk/internal/storage";
+import { httpStorage } from "@conun/sdk/storage";
 import {
   type CompiledProgram,
   type Image,
@@ -8,9 +10,9 @@ import {
   type PinnedProgram,
   type ResultLeaf,
   Runner,
-  TaskTrace,
   toHex,
 } from "@conun/vm";
+import { TaskTrace } from "@conun/vm/internal";
 import { sharedImage } from "../../../sdk/src/dispute/machine.ts";
 import { compileOnce } from "../../../sdk/src/dispute/programs.ts";
 import { pinOnce } from "../../../sdk/src/pinning.ts";

@@ -3,16 +3,12 @@ import {
   type Client,
   createClient,
   DisputePlayer,
-  type DisputeSource,
-  type Examination,
   examine,
   type Hex,
   type PlayedGame,
-  type PlayerEvent,
-  type PlayerOptions,
-  type ShownPath,
   storageSource,
 } from "@conun/sdk";
+import type { DisputeSource, Examination, PlayerEvent, PlayerOptions, ShownPath } from "@conun/sdk/internal";
 import { httpStorage } from "@conun/sdk/storage";
 import type { HDNodeWallet } from "ethers";
 import type { Market } from "../market.ts";

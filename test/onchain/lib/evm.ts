@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { DiskCache } from "@conun/vm/pool";
+import { DiskCache } from "@conun/vm/internal/pool";
 import { id } from "ethers";
 import { ROOT } from "../../../scripts/lib/workspace.ts";
 import { startAnvil } from "../../lib/anvil.ts";

@@ -1,4 +1,5 @@
-import { TrapReason, trapName } from "@conun/vm";
+import { TrapReason } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import { INSTRUCTIONS } from "../../../vm/src/machine/table.ts";
 import type { Report } from "./jobs.ts";
 import type { Corrupted } from "./malformed.ts";

@@ -10,7 +10,7 @@ export const CALL_GAS = 1_000_000;
 export type Verifier = (calls: readonly Uint8Array[]) => Promise<Answer[]>;
 
 /** Loaded where it is needed: the machine's own tests run before any contract is built. */
-const artifact = async () => (await import("@conun/contracts/artifacts")).machineArtifact;
+const artifact = async () => (await import("@conun/contracts/internal/artifacts")).machineArtifact;
 
 /** Puts the machine's contract, as it was built for deployment, into an EVM. @throws Error If it was not built yet. */
 export async function verifierOf(evm: Evm): Promise<Verifier> {

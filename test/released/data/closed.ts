@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { UsageReport } from "@conun/sdk/protocol";
+import type { UsageReport } from "@conun/sdk/internal";
 import type { Responses } from "../../../scripts/released/http/transcript.ts";
 import { accessResponses } from "../../../scripts/released/http/validator.ts";
 import type { Release } from "../../../scripts/released/release.ts";
@@ -21,7 +21,7 @@ export interface ClosedFacts {
 
 /** Records a closed network's validator and the folder of a user who has posted a job. Needs geth and CometBFT. */
 export async function recordClosed(release: Release, folder: string, out: string): Promise<void> {
-  const node = await release.module<typeof import("@conun/network-node")>("network-node/src/index.ts");
+  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/index.ts");
   const path = await createValidator(node, join(folder, "validators"), { closed: true });
   const user = home(folder, "user", {
     "conun.toml": 'wallet = "config/wallet.json"\npassword_file = "config/password"\n',

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Execution } from "@conun/sdk/runtimes";
+import type { Execution } from "@conun/sdk/internal";
 import { inputRegion } from "@conun/vm";
 import type { Release } from "../../../scripts/released/release.ts";
 import { writeLayout } from "../../../sdk/src/node/containers/layout.ts";

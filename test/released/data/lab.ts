@@ -1,6 +1,6 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { UsageReport } from "@conun/sdk/protocol";
+import type { UsageReport } from "@conun/sdk/internal";
 import type { Responses } from "../../../scripts/released/http/transcript.ts";
 import { accessResponses } from "../../../scripts/released/http/validator.ts";
 import type { Release } from "../../../scripts/released/release.ts";

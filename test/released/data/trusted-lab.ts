@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { UsageReport } from "@conun/sdk/protocol";
+import type { UsageReport } from "@conun/sdk/internal";
 import type { Release, Running } from "../../../scripts/released/release.ts";
 import { until } from "../../lib/until.ts";
 import { writeImage } from "./images.ts";

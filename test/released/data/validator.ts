@@ -1,6 +1,6 @@
 import { globSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Member, MemberFolder } from "@conun/network-node";
+import type { Member, MemberFolder } from "@conun/network-node/internal";
 import { JsonRpcProvider, Wallet } from "ethers";
 import type { Responses } from "../../../scripts/released/http/transcript.ts";
 import { validatorResponses } from "../../../scripts/released/http/validator.ts";
@@ -22,7 +22,7 @@ const TRANSIENT = ["**/data/logs/*", "**/data/**/LOG"];
 
 /** Starts a validator with the given version of the package. */
 export async function runValidator(
-  node: typeof import("@conun/network-node"),
+  node: typeof import("@conun/network-node/internal"),
   path: string,
   stack: AsyncDisposableStack,
 ): Promise<{ member: Member; wallet: Wallet; provider: JsonRpcProvider }> {
@@ -40,7 +40,7 @@ export async function runValidator(
 
 /** Creates a private network of one validator with the given version of the package. @returns The validator's folder. */
 export async function createValidator(
-  node: typeof import("@conun/network-node"),
+  node: typeof import("@conun/network-node/internal"),
   folder: string,
   options: { readonly closed?: boolean } = {},
 ): Promise<string> {
@@ -65,12 +65,15 @@ export function saveValidator(path: string, name: string, facts: object): void {
 
 /** Records the folder of a private network's only validator, and its HTTP responses. Needs geth and CometBFT. */
 export async function recordValidator(release: Release, folder: string, out: string): Promise<void> {
-  const node = await release.module<typeof import("@conun/network-node")>("network-node/src/index.ts");
+  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/index.ts");
   const path = await createValidator(node, join(folder, "validators"));
   saveValidator(path, join(out, "validator"), await useValidator(node, path));
 }
 
-async function useValidator(node: typeof import("@conun/network-node"), path: string): Promise<ValidatorFacts> {
+async function useValidator(
+  node: typeof import("@conun/network-node/internal"),
+  path: string,
+): Promise<ValidatorFacts> {
   await using stack = new AsyncDisposableStack();
   const { member, wallet } = await runValidator(node, path, stack);
   await member.founded(AbortSignal.timeout(200_000));

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import * as node from "@conun/network-node";
+import * as node from "@conun/network-node/internal";
 import { membersHere } from "../../../network-node/test/lib/network.ts";
 import { unpack } from "../data/archive.ts";
 import { runValidator } from "../data/validator.ts";

@@ -1,4 +1,5 @@
-import { chunkCount, outputRoot, rootOfChunk } from "@conun/vm";
+import { outputRoot } from "@conun/vm";
+import { chunkCount, rootOfChunk } from "@conun/vm/internal";
 import { expect } from "chai";
 import { binaryPath, treeLevels } from "../../src/trees/binary.ts";
 import { ChunkTree } from "../../src/trees/chunks.ts";

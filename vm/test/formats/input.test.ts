@@ -1,4 +1,5 @@
-import { FormatError, inputRegion, parseInputRegion, taskSeed, toBytes, toHex } from "@conun/vm";
+import { inputRegion, toHex } from "@conun/vm";
+import { FormatError, parseInputRegion, taskSeed, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 

@@ -1,17 +1,14 @@
 import {
-  chunkRoot,
-  FormatError,
   inputRoot,
   inputRoots,
   outputRoot,
   type ResultLeaf,
   resultTree,
   TasksTree,
-  taskPath,
-  tasksRoot,
   verifyResult,
   verifyTask,
 } from "@conun/vm";
+import { chunkRoot, FormatError, taskPath, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { binaryRoot } from "../../src/trees/binary.ts";

@@ -6,22 +6,24 @@ import {
   inputRegion,
   inputRoot,
   jobId,
+  outputRoot,
+  type ResultLeaf,
+  resultTree,
+  toHex,
+  verifyResult,
+  verifyTask,
+} from "@conun/vm";
+import {
   keccak,
   limitsHash,
-  outputRoot,
   parseInputRegion,
-  type ResultLeaf,
   resultLeafHash,
-  resultTree,
   TAGS,
   taskPath,
   tasksRoot,
   toBytes,
-  toHex,
-  verifyResult,
-  verifyTask,
   zeroSubtree,
-} from "@conun/vm";
+} from "@conun/vm/internal";
 import { expect } from "chai";
 import { programIdOf } from "../../src/formats/program.ts";
 import { imageRoot } from "../../src/machine/image.ts";

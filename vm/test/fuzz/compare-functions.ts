@@ -1,4 +1,5 @@
-import { FastMachine, inputRegion, Machine, Status } from "@conun/vm";
+import { FastMachine, inputRegion, Machine } from "@conun/vm";
+import { Status } from "@conun/vm/internal";
 import { isReference, type Value } from "../../../test/conformance/values.ts";
 import { STACK_SLOTS } from "../../src/instrument/limits.ts";
 import { lower } from "../../src/machine/lower/lower.ts";

@@ -1,12 +1,5 @@
-import {
-  EXPORTS,
-  type FastMachine,
-  HOST_MODULE,
-  type LoweredFunction,
-  type Machine,
-  type MachineTask,
-  Status,
-} from "@conun/vm";
+import type { FastMachine, Machine, MachineTask } from "@conun/vm";
+import { EXPORTS, HOST_MODULE, type LoweredFunction, Status } from "@conun/vm/internal";
 import { adapt } from "../../../test/conformance/engines/adapter.ts";
 import { isReference, type Value } from "../../../test/conformance/values.ts";
 import { type BodyFacts, bodyFacts, calleesOf } from "../../src/instrument/analyse.ts";

@@ -1,4 +1,5 @@
-import { compileProgram, inputRegion, linkUnmetered, pin, Runner } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
+import { linkUnmetered } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { wat } from "../lib/programs.ts";

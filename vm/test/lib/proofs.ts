@@ -1,5 +1,4 @@
 import {
-  foldMemory,
   type MachineSnapshot,
   type MachineTask,
   proveStep,
@@ -8,6 +7,7 @@ import {
   type StepProof,
   stepProofRoots,
 } from "@conun/vm";
+import { foldMemory } from "@conun/vm/internal";
 import { expect } from "chai";
 import type { Image } from "../../src/machine/image.ts";
 import { Machine } from "../../src/machine/interpreter/machine.ts";

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { compileProgram, inputRegion, pin, Runner, type TaskResult } from "@conun/vm";
-import { type Packed, scriptProgram } from "@conun/vm/pack";
+import type { Packed } from "@conun/vm/internal/pack";
+import { scriptProgram } from "@conun/vm/pack";
 
 const utf8 = new TextEncoder();
 const LIMITS = { steps: 10n ** 11n, pages: 16_384, outputBytes: 2 ** 26 };

@@ -1,20 +1,22 @@
 import {
-  CHECKPOINT_TRAILER_BYTES,
   type CompiledProgram,
   compileProgram,
-  concat,
-  isSuspended,
   type ProgramId,
-  printedSoFar,
   Runner,
-  readCheckpoint,
-  resumable,
-  resumeInput,
-  SegmentExit,
   type TaskLimits,
   type TaskResult,
   TrapReason,
 } from "@conun/vm";
+import {
+  CHECKPOINT_TRAILER_BYTES,
+  concat,
+  isSuspended,
+  printedSoFar,
+  readCheckpoint,
+  resumable,
+  resumeInput,
+  SegmentExit,
+} from "@conun/vm/internal";
 import { expect } from "chai";
 import { RESERVE } from "../../src/formats/checkpoint.ts";
 import { PAGE } from "../../src/instrument/weights.ts";

@@ -1,4 +1,5 @@
-import { initialOpening, inputRoot, keccak, type MachineTask, outcomeOpening, proveStep, toHex } from "@conun/vm";
+import { initialOpening, inputRoot, type MachineTask, outcomeOpening, proveStep, toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { MACHINE_LIMITS, MACHINE_VERSION } from "../../src/formats/limits.ts";
 import { programIdOf } from "../../src/formats/program.ts";
 import { type Image, imageRoot } from "../../src/machine/image.ts";

@@ -3,7 +3,8 @@
  * Arguments: first and last number of the random programs.
  */
 import { readFileSync } from "node:fs";
-import { compileProgram, inputRegion, keccak, pin, Runner, toHex } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner, toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { grammarProgram } from "../fuzz/grammar.ts";
 import * as programs from "./programs.ts";
 

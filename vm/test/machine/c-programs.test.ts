@@ -1,5 +1,6 @@
 import { createHash, createHmac } from "node:crypto";
-import { toHex, trapName } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import { expect } from "chai";
 import { type Picture, placeTile, raytraceProgram, tiles } from "../../../examples/raytrace/tiles.ts";
 import { matrixReport, normalised } from "../lib/c-matrix.ts";

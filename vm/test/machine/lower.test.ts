@@ -1,4 +1,5 @@
-import { pin, toHex, validate } from "@conun/vm";
+import { pin, toHex } from "@conun/vm";
+import { validate } from "@conun/vm/internal";
 import { expect } from "chai";
 import { imageRoot } from "../../src/machine/image.ts";
 import { lower } from "../../src/machine/lower/lower.ts";

@@ -2,17 +2,10 @@ import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  compileProgram,
-  inputRegion,
-  isSuspended,
-  ProgramRefused,
-  pin,
-  Runner,
-  resumable,
-  resumeInput,
-} from "@conun/vm";
-import { CodeCache, createPool, DiskCache } from "@conun/vm/pool";
+import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
+import { isSuspended, ProgramRefused, resumable, resumeInput } from "@conun/vm/internal";
+import { CodeCache, DiskCache } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { REGION_DEPTH } from "../../src/machine/encoding.ts";
 import { withPlaces } from "../../src/pack/places.ts";

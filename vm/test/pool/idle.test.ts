@@ -1,7 +1,8 @@
 import { existsSync, readlinkSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { inputRegion, pin, type TaskLimits } from "@conun/vm";
-import { createPool, TracePool } from "@conun/vm/pool";
+import { TracePool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { echo, endless, exits } from "../lib/programs.ts";
 

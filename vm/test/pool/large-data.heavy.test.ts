@@ -1,4 +1,5 @@
-import { inputRegion, MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { inputRegion } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { program } from "../lib/programs.ts";

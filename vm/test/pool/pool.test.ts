@@ -7,16 +7,16 @@ import {
   inputRegion,
   outputRoot,
   type ProgramId,
-  ProgramRefused,
   pin,
   programId,
   Runner,
   type TaskLimits,
   TrapReason,
   toHex,
-  VmError,
 } from "@conun/vm";
-import { createPool, type Pool } from "@conun/vm/pool";
+import { ProgramRefused, VmError } from "@conun/vm/internal";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { until } from "../../../test/lib/until.ts";
 import { decodeRun } from "../../src/pool/frames.ts";

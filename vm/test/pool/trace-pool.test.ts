@@ -2,18 +2,9 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  codeChunk,
-  HostFailure,
-  initialOpening,
-  inputRegion,
-  lower,
-  pin,
-  resumable,
-  TaskTrace,
-  VmError,
-} from "@conun/vm";
-import { CodeCache, loweringSeconds, type TracedTask, TracePool } from "@conun/vm/pool";
+import { HostFailure, initialOpening, inputRegion, lower, pin } from "@conun/vm";
+import { codeChunk, resumable, TaskTrace, VmError } from "@conun/vm/internal";
+import { CodeCache, loweringSeconds, type TracedTask, TracePool } from "@conun/vm/internal/pool";
 import { expect } from "chai";
 import { pinCode } from "../../src/pool/pinned-code.ts";
 import { withCustomSection } from "../../src/wasm/sections.ts";

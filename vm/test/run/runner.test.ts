@@ -1,4 +1,5 @@
-import { compileProgram, inputRegion, pin, Runner, type TaskLimits, TrapReason, VmError } from "@conun/vm";
+import { compileProgram, inputRegion, pin, Runner, type TaskLimits, TrapReason } from "@conun/vm";
+import { VmError } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import * as programs from "../lib/programs.ts";

@@ -1,34 +1,27 @@
 import { readFileSync } from "node:fs";
+import { inputRegion, inputRoot, lower, outputRoot, pin, pinWithOrigins, Runner, TrapReason } from "@conun/vm";
 import {
   CHECKPOINT_TRAILER_BYTES,
   checkpointParts,
   concat,
   FormatError,
   hasResumeSeed,
-  inputRegion,
-  inputRoot,
   isResumable,
   isSuspended,
   leastSegmentSteps,
   linkRoots,
-  lower,
   MAX_CHECKPOINT_BYTES,
   originOf,
-  outputRoot,
   ProgramRefused,
   parseInputRegion,
-  pin,
-  pinWithOrigins,
   RESUME_SEED,
-  Runner,
   readCheckpoint,
   resumable,
   resumeInput,
   SegmentExit,
-  TrapReason,
   validate,
   withoutCheckpoints,
-} from "@conun/vm";
+} from "@conun/vm/internal";
 import { expect } from "chai";
 import { grammarProgram } from "../fuzz/grammar.ts";
 import { compareMachine } from "../lib/on-machine.ts";

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { inputRegion, taskSeed } from "@conun/vm";
+import { inputRegion } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import type { GrammarOptions } from "../fuzz/expressions.ts";
 import { packed } from "../fuzz/files.ts";

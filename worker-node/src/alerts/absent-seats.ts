@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { SeatStatus } from "../services/status/extension-status.ts";
 import type { Entry, Matter } from "./book.ts";
 

@@ -1,6 +1,6 @@
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { asTypedHere } from "@conun/cli-kit";
+import { asTypedHere } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";

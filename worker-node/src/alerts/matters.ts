@@ -1,4 +1,4 @@
-import { count, roughAmount } from "@conun/cli-kit";
+import { count, roughAmount } from "@conun/cli-kit/internal";
 import { outText, outTodo } from "../fleet/out.ts";
 import { stillOwedText } from "../fleet/public/pay/report.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";

@@ -1,6 +1,5 @@
 import {
   type Address,
-  type ChainParameters,
   type Client,
   getAllotment,
   getAllotmentOf,
@@ -12,8 +11,8 @@ import {
   getTerms,
   type JobSpec,
   readContract,
-  type Terms,
 } from "@conun/sdk";
+import type { ChainParameters, Terms } from "@conun/sdk/internal";
 import { termsFor } from "@conun/sdk/protocol";
 import { remembered } from "../remembered.ts";
 import type { Stop } from "../strategy/price.ts";

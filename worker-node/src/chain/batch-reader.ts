@@ -1,5 +1,6 @@
-import { type Client, eventRanges, type Hex, type MarketEvent, mayLag } from "@conun/sdk";
-import { type BatchEvent, isBatchEvent } from "@conun/sdk/protocol";
+import { type Client, eventRanges, type Hex, mayLag } from "@conun/sdk";
+import type { BatchEvent, MarketEvent } from "@conun/sdk/internal";
+import { isBatchEvent } from "@conun/sdk/protocol";
 import { toBeHex } from "ethers";
 import { Component } from "../component.ts";
 import type { JobView } from "../strategy/view.ts";

@@ -1,18 +1,8 @@
 import type { DatabaseSync } from "node:sqlite";
-import {
-  type Client,
-  type ClientDeployment,
-  chainError,
-  createClient,
-  type Hex,
-  type RpcSource,
-  silenceOf,
-  type TxRecord,
-  type TxStatusEvent,
-} from "@conun/sdk";
+import { type Client, chainError, createClient, type Hex, silenceOf } from "@conun/sdk";
+import type { ClientDeployment, NetworkMoney, RpcSource, TxRecord, TxStatusEvent } from "@conun/sdk/internal";
 import { throughOutage } from "@conun/sdk/internal";
 import type { MemberNotice } from "@conun/sdk/internal/pools";
-import type { NetworkMoney } from "@conun/sdk/protocol";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { beginChain } from "../store/chain-mark.ts";

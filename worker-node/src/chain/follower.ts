@@ -6,12 +6,12 @@ import {
   describeError,
   eventsOf,
   type Hex,
-  type MarketEvent,
   readAgain,
   requireLogs,
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow, throughOutage } from "@conun/sdk/internal";
 import { isInvitationRefused } from "@conun/sdk/internal/pools";
 import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";

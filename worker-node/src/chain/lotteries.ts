@@ -1,6 +1,7 @@
 import { type Client, getJob, getLotteryStake, getTotalStake, type Hex, type JobId } from "@conun/sdk";
+import type { Drawn } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
-import { type Drawn, drawLottery, lotteryBlocksOf, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { drawLottery, lotteryBlocksOf, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import type { JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
 import type { Clock } from "./clock.ts";

@@ -5,19 +5,11 @@ import {
   currentAssignments,
   type Hex,
   type JobSpec,
-  type MarketEvent,
   sameAddress,
 } from "@conun/sdk";
+import type { BatchEvent, MarketEvent } from "@conun/sdk/internal";
 import { isBatchOver } from "@conun/sdk/internal";
-import {
-  type BatchEvent,
-  isAuditSlot,
-  isBatchEvent,
-  isHeld,
-  lastAttempt,
-  reduceBatch,
-  untouched,
-} from "@conun/sdk/protocol";
+import { isAuditSlot, isBatchEvent, isHeld, lastAttempt, reduceBatch, untouched } from "@conun/sdk/protocol";
 import type { AtWork, BatchView, JobAnnotations, JobView } from "../strategy/view.ts";
 
 /**

@@ -1,4 +1,5 @@
-import { type Address, type Client, type ClientDeployment, getResolverStatus, type JobSpec } from "@conun/sdk";
+import { type Address, type Client, getResolverStatus, type JobSpec } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 
 /** The contract that judges provable results on this network; undefined where jobs are judged by votes alone. */

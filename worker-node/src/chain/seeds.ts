@@ -1,4 +1,5 @@
-import { iJobMarketAbi, timedSeedAbi } from "@conun/contracts";
+import { timedSeedAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
 import type { Address, Client, Hex } from "@conun/sdk";
 import { Contract, Interface } from "ethers";
 import { remembered } from "../remembered.ts";

@@ -1,4 +1,4 @@
-import type { TxRecord, TxStatusEvent } from "@conun/sdk";
+import type { TxRecord, TxStatusEvent } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 
 type Trouble = TxStatusEvent["type"] | "forgotten";

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Client, TxRecord } from "@conun/sdk";
+import type { Client } from "@conun/sdk";
+import type { TxRecord } from "@conun/sdk/internal";
 import { throughOutage } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { withoutLimit } from "./outages.ts";

@@ -1,5 +1,6 @@
-import type { ClientDeployment, JobSpec } from "@conun/sdk";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import type { JobSpec } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { resolversOf } from "../chain/resolvers.ts";
 import { parseConfig } from "../config/load.ts";
 import { policyOf } from "../config/policy.ts";

@@ -1,4 +1,4 @@
-import { duration, roughCon } from "@conun/cli-kit";
+import { duration, roughCon } from "@conun/cli-kit/internal";
 import type { Exposure } from "../strategy/exposure.ts";
 
 const DAY = 86_400;

@@ -1,4 +1,4 @@
-import type { Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit/internal";
 import { getNetworkPool } from "@conun/sdk/internal/pools";
 import { changeConfig } from "../config/edit.ts";
 import { loadAgain } from "../config/load.ts";

@@ -6,9 +6,9 @@ import {
   type OutputFormat,
   processOutput,
   withClient,
-} from "@conun/cli-kit";
+} from "@conun/cli-kit/internal";
 import type { Client } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { type Command, Option } from "commander";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
 

@@ -1,4 +1,4 @@
-import { count, duration, roughAmount, roughCon } from "@conun/cli-kit";
+import { count, duration, roughAmount, roughCon } from "@conun/cli-kit/internal";
 import { LOCAL_CHAIN_ID } from "@conun/sdk";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
 import { ranOut } from "../services/status/left-open.ts";

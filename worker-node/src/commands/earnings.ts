@@ -1,6 +1,16 @@
-import { count, describePrices, describeSource, pairs, type Row, roughCon, withoutCursor } from "@conun/cli-kit";
-import { address, type Client, describeError, failure, History, type PastEarnings } from "@conun/sdk";
-import { getRewards, type Rewards } from "@conun/sdk/economy";
+import {
+  count,
+  describePrices,
+  describeSource,
+  pairs,
+  type Row,
+  roughCon,
+  withoutCursor,
+} from "@conun/cli-kit/internal";
+import { address, type Client, describeError, failure, History } from "@conun/sdk";
+import { getRewards } from "@conun/sdk/economy";
+import type { PastEarnings } from "@conun/sdk/internal";
+import type { Rewards } from "@conun/sdk/internal/economy";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";

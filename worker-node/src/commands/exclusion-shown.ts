@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { pairs } from "@conun/cli-kit";
+import { pairs } from "@conun/cli-kit/internal";
 import type { NodeRecord } from "../fleet/public/node-record.ts";
 import type { ResultSummary } from "../fleet/public/protocol.ts";
 import { typed } from "../installation/commands.ts";

@@ -1,5 +1,4 @@
-import { type Columns, duration, qrText, roughCon, table, timeText } from "@conun/cli-kit";
-import { isOwn } from "@conun/cli-kit/internal";
+import { type Columns, duration, isOwn, qrText, roughCon, table, timeText } from "@conun/cli-kit/internal";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import { outText, outTodo } from "../fleet/out.ts";
 import type { SeatReport } from "../fleet/report.ts";

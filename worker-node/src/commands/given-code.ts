@@ -1,5 +1,5 @@
 import { createReadStream } from "node:fs";
-import { askHidden, hasTerminal } from "@conun/cli-kit";
+import { askHidden, hasTerminal } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { firstLine } from "@conun/sdk/internal/node";
 import { workerError } from "../errors.ts";

@@ -1,5 +1,5 @@
 import { type Address, getDefender, getOwnerOf, LOCAL_CHAIN_ID, NOBODY } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { networkResolver } from "../chain/resolvers.ts";
 import type { LoadedConfig } from "../config/load.ts";

@@ -1,4 +1,4 @@
-import { ask, hasTerminal, overlay, type Settings } from "@conun/cli-kit";
+import { ask, hasTerminal, overlay, type Settings } from "@conun/cli-kit/internal";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";
 import { type CommandContext, networkOf } from "./context.ts";

@@ -1,7 +1,7 @@
-import { askHidden, hasTerminal, pairs, timeText } from "@conun/cli-kit";
+import { askHidden, hasTerminal, pairs, timeText } from "@conun/cli-kit/internal";
 import { address, signOperator } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
-import type { PasswordSource } from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/internal/node";
 import { changeConfig } from "../config/edit.ts";
 import { sharedFiles } from "../config/shared-home.ts";
 import { workerError } from "../errors.ts";

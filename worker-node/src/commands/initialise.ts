@@ -1,9 +1,10 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit/internal";
 import type { Address } from "@conun/sdk";
+import type { PasswordSource } from "@conun/sdk/internal/node";
 import { withInvitation } from "@conun/sdk/members";
-import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
+import { createKeystore, isMemberAddress } from "@conun/sdk/node";
 import { withSettings } from "../config/edit.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { type CommandContext, networkOf } from "./context.ts";

@@ -1,4 +1,4 @@
-import { type Actions, whole } from "@conun/cli-kit";
+import { type Actions, whole } from "@conun/cli-kit/internal";
 import type { Command } from "commander";
 import type { BareContext, CommandContext } from "./context.ts";
 

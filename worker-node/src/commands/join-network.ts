@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import type { Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit/internal";
 import { failure, getAllotmentOf, getOwnerOf } from "@conun/sdk";
 import { MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
 import { getUsage } from "@conun/sdk/members";

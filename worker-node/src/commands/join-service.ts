@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { type Settings, SYSTEM_VARIABLE } from "@conun/cli-kit";
+import { type Settings, SYSTEM_VARIABLE } from "@conun/cli-kit/internal";
 import { containersCheck } from "../doctor/containers.ts";
 import { workerError } from "../errors.ts";
 import { DEBIAN_UNIT, thisProgram } from "../installation/program.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { SYSTEM_VARIABLE } from "@conun/cli-kit";
+import { SYSTEM_VARIABLE } from "@conun/cli-kit/internal";
 import type { LoadedConfig } from "../config/load.ts";
 import { CALLERS } from "../installation/service/caller.ts";
 import { leftOpen } from "../services/status/left-open.ts";

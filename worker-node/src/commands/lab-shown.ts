@@ -1,5 +1,5 @@
 /** What `status`, `why`, `finish` and `doctor` say on a lab's machine, where the invitation provides gas and stake. */
-import { count } from "@conun/cli-kit";
+import { count } from "@conun/cli-kit/internal";
 import { type CheckResult, fail, ok } from "../doctor/check.ts";
 import { serverTroubleIn } from "../lab-server.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";

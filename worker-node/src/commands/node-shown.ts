@@ -1,4 +1,4 @@
-import { duration, pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit";
+import { duration, pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit/internal";
 import { LOCAL_CHAIN_ID } from "@conun/sdk";
 import type { NodeRecord } from "../fleet/public/node-record.ts";
 import type { FleetOutlook, Statement, Terms } from "../fleet/public/protocol.ts";

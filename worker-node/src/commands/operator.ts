@@ -1,13 +1,8 @@
 import { existsSync } from "node:fs";
-import { storedPasswords, terminalPassword } from "@conun/cli-kit";
+import { storedPasswords, terminalPassword } from "@conun/cli-kit/internal";
 import { type Address, type Client, ConunError, failure, getOwnerOf } from "@conun/sdk";
-import {
-  assertKeyAllowed,
-  connectExternalSigner,
-  keystoreAddress,
-  type PasswordSource,
-  unlockKeystore,
-} from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/internal/node";
+import { assertKeyAllowed, connectExternalSigner, keystoreAddress, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import type { LoadedConfig } from "../config/load.ts";
 import { workerError } from "../errors.ts";

@@ -1,6 +1,13 @@
 import { join } from "node:path";
-import { confirm, hasTerminal, noticesTo, storedPasswords, terminalPassword, withClient } from "@conun/cli-kit";
-import { noteFirstTopUp } from "@conun/cli-kit/internal";
+import {
+  confirm,
+  hasTerminal,
+  noteFirstTopUp,
+  noticesTo,
+  storedPasswords,
+  terminalPassword,
+  withClient,
+} from "@conun/cli-kit/internal";
 import { address, type Client, type Hex } from "@conun/sdk";
 import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";

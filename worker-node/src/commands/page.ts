@@ -1,4 +1,4 @@
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import { failure, getOwnerOf } from "@conun/sdk";
 import { SeatBooks } from "../fleet/books.ts";
 import { readNodeRecords } from "../fleet/public/node-record.ts";

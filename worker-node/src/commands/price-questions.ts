@@ -1,4 +1,4 @@
-import { overlay, type Settings } from "@conun/cli-kit";
+import { overlay, type Settings } from "@conun/cli-kit/internal";
 import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";

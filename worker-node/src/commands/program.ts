@@ -1,4 +1,4 @@
-import { type Actions, actions, addExamples, collect, commandLine, whole } from "@conun/cli-kit";
+import { type Actions, actions, addExamples, collect, commandLine, whole } from "@conun/cli-kit/internal";
 import type { Command } from "commander";
 import { loadDespiteMistakes } from "../config/load.ts";
 import { MAX_REPORT_DAYS } from "../store/retention.ts";

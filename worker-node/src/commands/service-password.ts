@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { askHidden, hasTerminal } from "@conun/cli-kit";
+import { askHidden, hasTerminal } from "@conun/cli-kit/internal";
 import { failure } from "@conun/sdk";
 import { filePassword, unlockKeystore } from "@conun/sdk/node";
 import type { LoadedConfig } from "../config/load.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { confirm, hasTerminal, pairs, variableOf } from "@conun/cli-kit";
+import { confirm, hasTerminal, pairs, variableOf } from "@conun/cli-kit/internal";
 import { workerError } from "../errors.ts";
 import { isSavedSeat } from "../fleet/saved-code.ts";
 import { announceIntent } from "../idle/intent.ts";

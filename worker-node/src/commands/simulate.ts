@@ -1,4 +1,4 @@
-import { ask, hasTerminal, type Output } from "@conun/cli-kit";
+import { ask, hasTerminal, type Output } from "@conun/cli-kit/internal";
 import { ConunError, getGasTariff, getOwnerOf, getTerms } from "@conun/sdk";
 import { unbondingSeconds } from "../chain/account.ts";
 import { resolversOf } from "../chain/resolvers.ts";

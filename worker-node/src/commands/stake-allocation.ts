@@ -1,5 +1,6 @@
-import { stakeAmount } from "@conun/cli-kit";
-import { type Address, type ClientDeployment, con, failure, sameAddress, toUnits } from "@conun/sdk";
+import { stakeAmount } from "@conun/cli-kit/internal";
+import { type Address, con, failure, sameAddress, toUnits } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { networkResolver } from "../chain/resolvers.ts";
 
 /** What stake can be allocated to. */

@@ -1,4 +1,4 @@
-import { conText, stakeAmount, withHint } from "@conun/cli-kit";
+import { conText, stakeAmount, withHint } from "@conun/cli-kit/internal";
 import {
   type Address,
   type Client,

@@ -1,4 +1,4 @@
-import { conText } from "@conun/cli-kit";
+import { conText } from "@conun/cli-kit/internal";
 import { address, con, failure, formatCon, getGasFunds, type Hex } from "@conun/sdk";
 import { workerError } from "../errors.ts";
 import { ampleGas, usualGas } from "../strategy/gas-supply.ts";

@@ -1,4 +1,4 @@
-import { stakeAmount } from "@conun/cli-kit";
+import { stakeAmount } from "@conun/cli-kit/internal";
 import { address, earlierClients, getCredit, withdraw } from "@conun/sdk";
 import { moveStake, planStakeMove } from "../cli/move-stake.ts";
 import type { CommandContext } from "./context.ts";

@@ -1,4 +1,4 @@
-import { conText } from "@conun/cli-kit";
+import { conText } from "@conun/cli-kit/internal";
 import { address, approve, con, failure, getOwnerOf, sameAddress } from "@conun/sdk";
 import type { CommandContext } from "./context.ts";
 import { operatorAddress } from "./operator.ts";

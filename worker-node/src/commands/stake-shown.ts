@@ -1,4 +1,4 @@
-import { pairs, type Row, roughCon, stakeAmount } from "@conun/cli-kit";
+import { pairs, type Row, roughCon, stakeAmount } from "@conun/cli-kit/internal";
 import {
   type Client,
   fromUnits,

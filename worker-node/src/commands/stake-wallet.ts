@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import { type Address, ConunError, formatCon } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { drawAllowance } from "@conun/sdk/members";

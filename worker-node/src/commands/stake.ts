@@ -1,5 +1,5 @@
-import { conText, stakeAmount, timeText } from "@conun/cli-kit";
-import { earlierDeployments } from "@conun/contracts";
+import { conText, stakeAmount, timeText } from "@conun/cli-kit/internal";
+import { earlierDeployments } from "@conun/contracts/internal";
 import {
   type AllotmentId,
   address,

@@ -1,9 +1,9 @@
 import { homedir } from "node:os";
-import { untilAborted } from "@conun/cli-kit";
-import { isLabNetwork } from "@conun/cli-kit/internal";
+import { isLabNetwork, untilAborted } from "@conun/cli-kit/internal";
 import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { ConunError } from "@conun/sdk";
-import { isMemberAddress, type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
+import { isMemberAddress, rememberMembers } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { resolversOf } from "../chain/resolvers.ts";

@@ -1,4 +1,4 @@
-import { count, duration, pairs, type Row, roughCon } from "@conun/cli-kit";
+import { count, duration, pairs, type Row, roughCon } from "@conun/cli-kit/internal";
 import { fromUnits } from "@conun/sdk";
 import { someNames } from "@conun/sdk/internal/status";
 import { exposureText } from "../cli/exposure.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { confirm, hasTerminal } from "@conun/cli-kit";
+import { confirm, hasTerminal } from "@conun/cli-kit/internal";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { keptAlone } from "../installation/service/alone.ts";

@@ -1,4 +1,4 @@
-import { count, duration, pairs, roughCon } from "@conun/cli-kit";
+import { count, duration, pairs, roughCon } from "@conun/cli-kit/internal";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
 import { meteringOf } from "@conun/sdk/internal/pools";
 import { isMemberAddress } from "@conun/sdk/node";

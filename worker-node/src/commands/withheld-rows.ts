@@ -1,4 +1,4 @@
-import { count, type Row, roughCon } from "@conun/cli-kit";
+import { count, type Row, roughCon } from "@conun/cli-kit/internal";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 
 /** For each keeper that owes receipts: what is withheld, and why. */

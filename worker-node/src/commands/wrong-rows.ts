@@ -1,4 +1,4 @@
-import type { Row } from "@conun/cli-kit";
+import type { Row } from "@conun/cli-kit/internal";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { wrongText } from "../strategy/wrong-result.ts";
 

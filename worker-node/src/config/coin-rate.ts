@@ -1,4 +1,5 @@
-import { type ClientDeployment, CON } from "@conun/sdk";
+import { CON } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { gasPriceOf, valueIn } from "../strategy/funds.ts";
 import type { Config } from "./schema.ts";
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { overlay, type Settings } from "@conun/cli-kit";
+import { overlay, type Settings } from "@conun/cli-kit/internal";
 import { decodeText } from "@conun/sdk/internal";
 import { parse, stringify } from "smol-toml";
 import { readIfThere, writeWhole } from "../store/whole-file.ts";

@@ -8,7 +8,7 @@ import {
   type Settings,
   SYSTEM_VARIABLE,
   variableOf,
-} from "@conun/cli-kit";
+} from "@conun/cli-kit/internal";
 import { useInvitation } from "@conun/sdk/internal";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { listOf } from "@conun/cli-kit";
+import { listOf } from "@conun/cli-kit/internal";
 import { con } from "@conun/sdk";
 import { usableMemory } from "@conun/sdk/internal/node";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";

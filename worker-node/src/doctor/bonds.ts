@@ -1,4 +1,4 @@
-import { roughAmount, roughCon } from "@conun/cli-kit";
+import { roughAmount, roughCon } from "@conun/cli-kit/internal";
 import { type Client, fromUnits, getAllotment, getAllotmentOf, type Hex } from "@conun/sdk";
 import { min, stakeToReserve } from "@conun/sdk/internal";
 import type { LoadedConfig } from "../config/load.ts";

@@ -1,4 +1,4 @@
-import { roughAmount, withClient } from "@conun/cli-kit";
+import { roughAmount, withClient } from "@conun/cli-kit/internal";
 import {
   type Client,
   ConunError,
@@ -16,7 +16,7 @@ import {
   LOCAL_CHAIN_ID,
   requireLogs,
 } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { isDevelopmentKey } from "@conun/sdk/node";
 import { LACKS_LOGS } from "../chain/endpoint-log.ts";
 import { resolversOf } from "../chain/resolvers.ts";

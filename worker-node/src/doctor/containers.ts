@@ -1,4 +1,4 @@
-import type { ContainerCheck } from "@conun/sdk/node";
+import type { ContainerCheck } from "@conun/sdk/internal/node";
 import type { LoadedConfig } from "../config/load.ts";
 import { mountedFolders } from "../config/mounts.ts";
 import { openContainers } from "../runtime/containers.ts";

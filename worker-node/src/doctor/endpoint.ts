@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ClientDeployment, ConunError, describeError, LOCAL_CHAIN_ID, RpcPool, silenceOf } from "@conun/sdk";
+import { ConunError, describeError, LOCAL_CHAIN_ID, RpcPool, silenceOf } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { hasMembers, OWN_CHAIN } from "@conun/sdk/protocol";
 import { LOG_SPAN, REQUESTS_A_SECOND } from "../chain/requests.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";

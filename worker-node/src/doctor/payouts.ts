@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, type Client, getOwnerOf, ZERO_HASH } from "@conun/sdk";
 import { directLists } from "@conun/sdk/internal/node";
 import type { LoadedConfig } from "../config/load.ts";

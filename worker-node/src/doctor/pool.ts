@@ -1,4 +1,5 @@
-import { createPool, type Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import type { LoadedConfig } from "../config/load.ts";
 import { poolExecute } from "../runtime/execute.ts";
 import { type Fault, faultHold, readFault, SELF_TEST } from "../runtime/self-test/fault.ts";

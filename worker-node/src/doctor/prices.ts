@@ -1,4 +1,4 @@
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { costBasisOf } from "../config/cost-basis.ts";
 import type { Config } from "../config/schema.ts";
 import { cannotTell, profitOf, takesText } from "../services/status/profit.ts";

@@ -1,4 +1,5 @@
-import { type ClientDeployment, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { LOCAL_CHAIN_ID } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { hasMembers } from "@conun/sdk/protocol";
 import { LOG_SPAN, REQUESTS_A_SECOND, REQUESTS_AN_HOUR } from "../chain/requests.ts";
 import { type CheckResult, ok } from "./check.ts";

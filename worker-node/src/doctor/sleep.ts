@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Config } from "../config/schema.ts";
 import { machinePower } from "../sleep/machine-power.ts";
 import type { SleepBlocker } from "../sleep/power.ts";

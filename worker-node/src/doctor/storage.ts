@@ -1,6 +1,6 @@
 import { describeError } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import type { Config } from "../config/schema.ts";
 import { StorageClients } from "../runtime/storage.ts";
 import { type Check, type CheckResult, ok, warn } from "./check.ts";

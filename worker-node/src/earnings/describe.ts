@@ -1,4 +1,4 @@
-import { bar, blocks, dayText, HOUR_AXIS, moneyText, pairs, roughCon, toNumber } from "@conun/cli-kit";
+import { bar, blocks, dayText, HOUR_AXIS, moneyText, pairs, roughCon, toNumber } from "@conun/cli-kit/internal";
 import { afterWhat, costRows } from "../simulate/cost-rows.ts";
 import type { Prices } from "../simulate/costs.ts";
 import type { Income, RecentEarnings } from "./recent.ts";

@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { readToml } from "@conun/cli-kit";
+import { readToml } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";

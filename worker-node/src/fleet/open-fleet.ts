@@ -1,6 +1,6 @@
 import { steadyNow } from "@conun/sdk/internal";
 import type { ProgramId } from "@conun/vm";
-import type { LoadedProgram, Pool } from "@conun/vm/pool";
+import type { LoadedProgram, Pool } from "@conun/vm/internal/pool";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import type { RunGate } from "../idle/gate.ts";

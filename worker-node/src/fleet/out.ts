@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { timeText } from "@conun/cli-kit";
+import { timeText } from "@conun/cli-kit/internal";
 import type { OutSeat } from "../services/status/extension-status.ts";
 import { writeWhole } from "../store/whole-file.ts";
 import type { SeatRecord } from "./books.ts";

@@ -1,4 +1,5 @@
-import type { Hex, MarketEvent } from "@conun/sdk";
+import type { Hex } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
 import type { Service, Shared } from "../services/service.ts";
 

@@ -1,6 +1,7 @@
 import { describeError } from "@conun/sdk";
 import type { ProgramId } from "@conun/vm";
-import { createPool, type Pool, type PoolOptions } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool, type PoolOptions } from "@conun/vm/pool";
 import PQueue from "p-queue";
 import type { Logger } from "pino";
 import { pinnedCodeIn } from "../config/paths.ts";

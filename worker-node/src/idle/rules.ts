@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Config } from "../config/schema.ts";
 import { type Hours, isWithin, nextWithin, weekTime } from "./hours.ts";
 import type { Reading } from "./reading.ts";

@@ -1,5 +1,5 @@
-import { toNumber } from "@conun/cli-kit";
-import type { TxStatusEvent } from "@conun/sdk";
+import { toNumber } from "@conun/cli-kit/internal";
+import type { TxStatusEvent } from "@conun/sdk/internal";
 import { totalSteps } from "@conun/sdk/internal";
 import { Counter, type Registry, Summary } from "prom-client";
 

@@ -1,4 +1,4 @@
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import { fromUnits } from "@conun/sdk";
 import { Registry } from "prom-client";
 import type { Config } from "../config/schema.ts";

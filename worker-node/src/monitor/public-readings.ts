@@ -1,4 +1,4 @@
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import type { PublicStatus } from "../services/status/extension-status.ts";
 import type { Reading, Sample } from "./gauges.ts";
 

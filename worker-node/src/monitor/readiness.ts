@@ -1,4 +1,4 @@
-import { stakeAmount } from "@conun/cli-kit";
+import { stakeAmount } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { reasonOf } from "../services/status/told-hold.ts";

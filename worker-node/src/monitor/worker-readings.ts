@@ -1,4 +1,4 @@
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import { HOLD_REASONS } from "../idle/rules.ts";
 import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";

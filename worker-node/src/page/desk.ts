@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Output } from "@conun/cli-kit";
+import type { Output } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import type { CommandContext } from "../commands/context.ts";
 import { hasOperator } from "../commands/operator.ts";

@@ -1,5 +1,5 @@
-import { withClient } from "@conun/cli-kit";
-import { parseDeployment } from "@conun/contracts";
+import { withClient } from "@conun/cli-kit/internal";
+import { parseDeployment } from "@conun/contracts/internal";
 import { ConunError, failure } from "@conun/sdk";
 import { isInvitation } from "@conun/sdk/members";
 import { isMemberAddress, loadNetwork, openNetwork, saveNetwork } from "@conun/sdk/node";

@@ -1,5 +1,5 @@
 import { dirname } from "node:path";
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import { keystoreAddress } from "@conun/sdk/node";
 import { modeOf, nodeKeyFile } from "../commands/join-public.ts";
 import type { LoadedConfig } from "../config/load.ts";

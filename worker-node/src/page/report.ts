@@ -1,5 +1,5 @@
 import { hostname } from "node:os";
-import { count, toNumber } from "@conun/cli-kit";
+import { count, toNumber } from "@conun/cli-kit/internal";
 import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";

@@ -1,5 +1,4 @@
-import { toNumber } from "@conun/cli-kit";
-import { isOwn } from "@conun/cli-kit/internal";
+import { isOwn, toNumber } from "@conun/cli-kit/internal";
 import { formatCon, fromUnits } from "@conun/sdk";
 import { DAY_MS } from "@conun/sdk/internal";
 import type { LocalState } from "../commands/status.ts";

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { variableOf } from "@conun/cli-kit";
+import { variableOf } from "@conun/cli-kit/internal";
 import { usableMemory } from "@conun/sdk/internal/node";
 import { type LoadedConfig, readLeniently } from "../config/load.ts";
 import { valueAt } from "../installation/service/environment.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import {
   type Address,
   type AllotmentId,
@@ -16,7 +16,8 @@ import {
   LOCAL_CHAIN_ID,
   sameAddress,
 } from "@conun/sdk";
-import { keystoreAddress, type NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
+import { keystoreAddress } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { unbondingSeconds } from "../chain/account.ts";
 import { type CommandContext, networkOf } from "../commands/context.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import { con, formatCon } from "@conun/sdk";
 import type { CommandContext } from "../commands/context.ts";
 import { modeOf } from "../commands/join-public.ts";

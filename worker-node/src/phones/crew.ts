@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import type { Hex } from "@conun/sdk";
 import { Component } from "../component.ts";
 import type { Device, Waiting } from "../fleet/dispatcher.ts";

@@ -1,4 +1,4 @@
-import { duration, roughCon } from "@conun/cli-kit";
+import { duration, roughCon } from "@conun/cli-kit/internal";
 import type { PhoneStatus } from "../services/status/extension-status.ts";
 
 /** All phones in a line. */

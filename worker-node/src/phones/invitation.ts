@@ -1,5 +1,4 @@
-import { qrText } from "@conun/cli-kit";
-import { isOwn } from "@conun/cli-kit/internal";
+import { isOwn, qrText } from "@conun/cli-kit/internal";
 import { nearAddresses } from "./address.ts";
 
 /** How a phone joins, for a terminal. @param url Address of the page that computes, with the crew's token. */

@@ -1,4 +1,4 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Lent } from "./messages.ts";
 
 /** What a phone can take. */

@@ -1,6 +1,6 @@
 import { type Serving, serveApp } from "@conun/cli-kit/internal";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { servicesOf } from "@conun/sdk/members";
-import type { NetworkDefinition } from "@conun/sdk/node";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import { isNear, LAN, lanAddress, withoutSecrets } from "./address.ts";

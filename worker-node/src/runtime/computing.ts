@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import { createPool, TracePool } from "@conun/vm/pool";
+import { TracePool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import { snapshotBytes } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";

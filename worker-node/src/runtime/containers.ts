@@ -1,16 +1,11 @@
 import { join } from "node:path";
 import { batchRange, describeError, type JobSpec } from "@conun/sdk";
+import type { Executable, LoadOptions, Resources } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
+import type { ContainerCheck, Gpu } from "@conun/sdk/internal/node";
 import { explainHostFailure } from "@conun/sdk/internal/node";
-import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
-import {
-  decodeContainerProgram,
-  type Executable,
-  isContainerProgram,
-  type LoadOptions,
-  type ProgramTraits,
-  type Resources,
-} from "@conun/sdk/runtimes";
+import { ContainerRuntime, findGpus, hostPlatform } from "@conun/sdk/node";
+import { decodeContainerProgram, isContainerProgram, type ProgramTraits } from "@conun/sdk/runtimes";
 import { HostFailure } from "@conun/vm";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";

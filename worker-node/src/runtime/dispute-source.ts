@@ -1,6 +1,7 @@
-import { type Client, cachedSource, type DisputeSource, getJobSpec, type JobId, type JobMaterial } from "@conun/sdk";
+import { type Client, cachedSource, getJobSpec, type JobId } from "@conun/sdk";
+import type { DisputeSource, JobMaterial } from "@conun/sdk/internal";
 import type { ProgramId } from "@conun/vm";
-import type { Pool, TracedTask, TracePool } from "@conun/vm/pool";
+import type { Pool, TracedTask, TracePool } from "@conun/vm/internal/pool";
 import type { MarketView } from "../chain/market-view.ts";
 import { remembered } from "../remembered.ts";
 import type { OwnResults } from "../store/own-results.ts";

@@ -1,9 +1,10 @@
-import type { JobSpec, TaskLimits } from "@conun/sdk";
+import type { JobSpec } from "@conun/sdk";
+import type { Executable, Execution, TaskLimits } from "@conun/sdk/internal";
 import { channelOf } from "@conun/sdk/internal/pools";
 import { taskLimitsOf } from "@conun/sdk/private";
-import type { Executable, Execution } from "@conun/sdk/runtimes";
-import { type ProgramId, VmError, type TaskLimits as VmLimits } from "@conun/vm";
-import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/pool";
+import type { ProgramId, TaskLimits as VmLimits } from "@conun/vm";
+import { VmError } from "@conun/vm/internal";
+import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/internal/pool";
 import { workerError } from "../errors.ts";
 import type { JobView } from "../strategy/view.ts";
 import { Coalescer } from "./coalescer.ts";

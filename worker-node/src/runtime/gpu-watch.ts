@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ContainerCapacity } from "@conun/sdk";
+import type { ContainerCapacity, Resources } from "@conun/sdk/internal";
+import type { Gpu } from "@conun/sdk/internal/node";
 import { type GpuProblem, makerOfGpu, makerOfOffered, type Nvidia, nvidiaOf } from "@conun/sdk/internal/node";
-import type { ContainerRuntime, Gpu } from "@conun/sdk/node";
-import type { Resources } from "@conun/sdk/runtimes";
+import type { ContainerRuntime } from "@conun/sdk/node";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import { type Refusal, refuse } from "../strategy/refusal.ts";

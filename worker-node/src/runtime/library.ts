@@ -1,8 +1,9 @@
 import { type Address, batchRange, type Client, describeError, isPrivate, type JobSpec, sameAddress } from "@conun/sdk";
+import type { Executable } from "@conun/sdk/internal";
 import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { PrivateJob } from "@conun/sdk/private";
 import { isProvable } from "@conun/sdk/protocol";
-import { decodeContainerProgram, type Executable, isContainerProgram, type Runtime } from "@conun/sdk/runtimes";
+import { decodeContainerProgram, isContainerProgram, type Runtime } from "@conun/sdk/runtimes";
 import {
   fetchJobManifest,
   fetchProgram,
@@ -13,7 +14,7 @@ import {
   type Storage,
   StorageError,
 } from "@conun/sdk/storage";
-import { VmError } from "@conun/vm";
+import { VmError } from "@conun/vm/internal";
 import type { Logger } from "pino";
 import { WorkerError, type WorkerErrorCode, workerError } from "../errors.ts";
 import type { EngineBlocks } from "../store/engine-blocks.ts";

@@ -1,6 +1,8 @@
-import { type Executable, type LoadOptions, type Runtime, WASM_TRAITS } from "@conun/sdk/runtimes";
-import { isResumable, type ProgramId } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import type { Executable, LoadOptions } from "@conun/sdk/internal";
+import { type Runtime, WASM_TRAITS } from "@conun/sdk/runtimes";
+import type { ProgramId } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
+import type { Pool } from "@conun/vm/internal/pool";
 import { poolRun } from "./execute.ts";
 
 /** What {@link PoolRuntime} needs of a pool of sandboxed processes. */

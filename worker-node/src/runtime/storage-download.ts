@@ -12,7 +12,7 @@ import {
   StorageError,
   send,
   within,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import PQueue from "p-queue";
 import { PeerPace } from "./storage-pace.ts";
 import { peerUrl, type Scope } from "./storage-peers.ts";

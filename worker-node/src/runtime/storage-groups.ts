@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ServiceGroup } from "@conun/sdk/storage";
+import type { ServiceGroup } from "@conun/sdk/internal/storage";
 
 /** Base addresses of one storage: that of a service, or those of members of a group, of which any will do. */
 export type Places = readonly [string, ...string[]];

@@ -1,5 +1,5 @@
 import { BlockList, isIP, isIPv6 } from "node:net";
-import type { Holder } from "@conun/sdk/storage/parts";
+import type { Holder } from "@conun/sdk/internal/storage";
 
 /** Who can reach an address. `reserved` covers link-local (and so cloud metadata), multicast and unassigned ranges. */
 export type Scope = "loopback" | "private" | "public" | "reserved";

@@ -1,7 +1,7 @@
+import type { LoadOptions } from "@conun/sdk/internal";
 import { accessHeaders, totalSize } from "@conun/sdk/internal";
-import type { LoadOptions } from "@conun/sdk/runtimes";
+import { isHttpAddress, LEAF_BYTES, ProviderBook } from "@conun/sdk/internal/storage";
 import type { GetOptions, Stored } from "@conun/sdk/storage";
-import { isHttpAddress, LEAF_BYTES, ProviderBook } from "@conun/sdk/storage/parts";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type EngineBlocks, LEAST_SHARED_BYTES } from "../store/engine-blocks.ts";

@@ -1,5 +1,6 @@
 import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
 import { fetchRoom } from "@conun/sdk/internal/pools";
+import type { PushOutputs, Receipt, WantedReceipt } from "@conun/sdk/internal/storage";
 import {
   buildManifestUri,
   contentCid,
@@ -9,13 +10,10 @@ import {
   type GetOptions,
   httpStorage,
   ProviderBook,
-  type PushOutputs,
   type PutOptions,
-  type Receipt,
   type ServiceClient,
   type Storage,
   StorageError,
-  type WantedReceipt,
 } from "@conun/sdk/storage";
 import type { HeliaStorage } from "@conun/storage-node";
 import { workerError } from "../errors.ts";

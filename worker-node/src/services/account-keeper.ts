@@ -1,5 +1,5 @@
-import type { MarketEvent } from "@conun/sdk";
 import { LOCAL_CHAIN_ID, sameAddress } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import type { AccountState } from "../chain/account.ts";
 import { Component } from "../component.ts";

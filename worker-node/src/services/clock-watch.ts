@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import type { Service } from "./service.ts";

@@ -1,6 +1,7 @@
 import { type Client, getGasTariff } from "@conun/sdk";
+import type { GasTariff } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
-import { type GasTariff, hasMembers } from "@conun/sdk/protocol";
+import { hasMembers } from "@conun/sdk/protocol";
 import type { Follower } from "../chain/follower.ts";
 import { Component } from "../component.ts";
 import { type CostBasis, countsCosts } from "../strategy/reckoning.ts";

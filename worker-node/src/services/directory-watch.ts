@@ -1,4 +1,5 @@
-import { type Client, describeError, type MarketEvent } from "@conun/sdk";
+import { type Client, describeError } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import {
   type Directory,

@@ -1,5 +1,5 @@
-import { type BatchState, batchCount, mayHaveSegments } from "@conun/sdk";
-import { isBatchOver } from "@conun/sdk/internal";
+import { batchCount } from "@conun/sdk";
+import { type BatchState, isBatchOver, mayHaveSegments } from "@conun/sdk/internal";
 import { begins, canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../component.ts";
 import type { BatchView, JobView } from "../strategy/view.ts";

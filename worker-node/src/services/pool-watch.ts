@@ -1,12 +1,5 @@
-import {
-  type Address,
-  contractEvents,
-  describeError,
-  getPoolsContract,
-  hasPools,
-  listPools,
-  type MarketEvent,
-} from "@conun/sdk";
+import { type Address, contractEvents, describeError, getPoolsContract, hasPools, listPools } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { type Address, describeError, getWorkerProfile, setWorkerProfile, type WorkerProfile } from "@conun/sdk";
+import { type Address, describeError, getWorkerProfile, setWorkerProfile } from "@conun/sdk";
+import type { WorkerProfile } from "@conun/sdk/internal";
 import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { accountKeyOf } from "@conun/sdk/private";
 import { Component } from "../component.ts";

@@ -1,4 +1,4 @@
-import type { MarketEvent } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import type { Follower } from "../chain/follower.ts";
 import { Component } from "../component.ts";
 import type { Service } from "./service.ts";

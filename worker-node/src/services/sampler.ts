@@ -1,4 +1,5 @@
-import { batchCount, describeError, type MarketEvent, SCAN_BATCHES, scanBatches } from "@conun/sdk";
+import { batchCount, describeError, SCAN_BATCHES, scanBatches } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { firstSlots, isBatchEvent, isFilling, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import type { BatchReader } from "../chain/batch-reader.ts";

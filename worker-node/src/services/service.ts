@@ -1,5 +1,6 @@
-import type { Address, Client, MarketEvent } from "@conun/sdk";
-import type { Pool, TracePool } from "@conun/vm/pool";
+import type { Address, Client } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
+import type { Pool, TracePool } from "@conun/vm/internal/pool";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
 import type { Clock } from "../chain/clock.ts";

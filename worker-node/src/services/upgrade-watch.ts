@@ -1,12 +1,5 @@
-import {
-  type ClientDeployment,
-  describeError,
-  getAssignment,
-  getBatch,
-  type JobId,
-  sameAddress,
-  withdraw,
-} from "@conun/sdk";
+import { describeError, getAssignment, getBatch, type JobId, sameAddress, withdraw } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { isHeld } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../chain/noted-claims.ts";

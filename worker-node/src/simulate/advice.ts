@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { CON } from "@conun/sdk";
 import { unknownCosts } from "./cost-rows.ts";
 import type { SimulatedWeek } from "./week.ts";

@@ -1,4 +1,4 @@
-import { moneyText, type Row, roughCon, roughly, toNumber } from "@conun/cli-kit";
+import { moneyText, type Row, roughCon, roughly, toNumber } from "@conun/cli-kit/internal";
 import type { Costs, Prices } from "./costs.ts";
 
 const KINDS = ["gas", "electricity"] as const;

@@ -1,4 +1,4 @@
-import { count, hoursByDay, moneyText, pairs, roughCon, roughly, toNumber } from "@conun/cli-kit";
+import { count, hoursByDay, moneyText, pairs, roughCon, roughly, toNumber } from "@conun/cli-kit/internal";
 import type { Advice } from "./advice.ts";
 import { afterWhat, costRows } from "./cost-rows.ts";
 import type { HeldBack } from "./held-back.ts";

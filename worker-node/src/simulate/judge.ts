@@ -1,4 +1,5 @@
-import { type GasTariff, ordinarySteps } from "@conun/sdk/protocol";
+import type { GasTariff } from "@conun/sdk/internal";
+import { ordinarySteps } from "@conun/sdk/protocol";
 import type { Config } from "../config/schema.ts";
 import { judgeReckoning } from "../strategy/loss.ts";
 import { judgeSample, judgeSpec, looksSegmented, type Policy, policyFor } from "../strategy/policy.ts";

@@ -1,13 +1,5 @@
-import {
-  type Address,
-  type Client,
-  getJob,
-  getMarketEvents,
-  type Hex,
-  type JobId,
-  type MarketEvent,
-  NOBODY,
-} from "@conun/sdk";
+import { type Address, type Client, getJob, getMarketEvents, type Hex, type JobId, NOBODY } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";

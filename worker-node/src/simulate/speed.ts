@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { inputRegion } from "@conun/vm";
-import { createPool, type Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { z } from "zod";
 import { readIfThere, writeWhole } from "../store/whole-file.ts";
 import { VERSION } from "../version.ts";

@@ -1,4 +1,4 @@
-import { toNumber } from "@conun/cli-kit";
+import { toNumber } from "@conun/cli-kit/internal";
 import { isProvable, windowSeconds } from "@conun/sdk/protocol";
 import type { PaidWork } from "./paid-work.ts";
 import { HOUR, type HourShare } from "./share.ts";

@@ -1,5 +1,5 @@
 import type { Address, Client } from "@conun/sdk";
-import type { GasTariff } from "@conun/sdk/protocol";
+import type { GasTariff } from "@conun/sdk/internal";
 import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";

@@ -1,4 +1,4 @@
-import { count, moneyText, roughCon, roughly } from "@conun/cli-kit";
+import { count, moneyText, roughCon, roughly } from "@conun/cli-kit/internal";
 import { referencePriceOf } from "@conun/sdk/protocol";
 import { costsOf, type Prices } from "./costs.ts";
 import type { Speed } from "./speed.ts";

@@ -1,4 +1,4 @@
-import { count, duration, roughCon } from "@conun/cli-kit";
+import { count, duration, roughCon } from "@conun/cli-kit/internal";
 import type { Client } from "@conun/sdk";
 import { reservedStake, type TypicalBatch } from "@conun/sdk/internal";
 import { getTypicalBatch } from "@conun/sdk/internal/request";

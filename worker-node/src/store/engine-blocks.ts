@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { GetOptions } from "@conun/sdk/storage";
-import { DiskCache } from "@conun/vm/pool";
+import { DiskCache } from "@conun/vm/internal/pool";
 
 /** Programs and images from which on blocks are kept, and shared with other workers. */
 export const LEAST_SHARED_BYTES: number = 4 * 2 ** 20;

@@ -1,8 +1,8 @@
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { DAG_PB, decodeFileNode, LEAF_BYTES, parseCid } from "@conun/sdk/internal/storage";
 import type { Stored } from "@conun/sdk/storage";
-import { DAG_PB, decodeFileNode, LEAF_BYTES, parseCid } from "@conun/sdk/storage/parts";
-import { DiskCache } from "@conun/vm/pool";
+import { DiskCache } from "@conun/vm/internal/pool";
 import type { Config } from "../config/schema.ts";
 import { digestIn } from "./block-digest.ts";
 

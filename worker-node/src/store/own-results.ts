@@ -1,5 +1,6 @@
 import type { Client, Hex } from "@conun/sdk";
-import { decodeOutputsBundle, type OutputsBundle } from "@conun/sdk/storage";
+import type { OutputsBundle } from "@conun/sdk/internal/storage";
+import { decodeOutputsBundle } from "@conun/sdk/storage";
 import { type AssignmentId, assignmentId, type ResultLeaf } from "@conun/vm";
 import { Component } from "../component.ts";
 import type { Bundles } from "./bundles.ts";

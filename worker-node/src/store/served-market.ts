@@ -1,5 +1,6 @@
-import { earlierDeployments } from "@conun/contracts";
-import { type Address, type ClientDeployment, LOCAL_CHAIN_ID, sameAddress } from "@conun/sdk";
+import { earlierDeployments } from "@conun/contracts/internal";
+import { type Address, LOCAL_CHAIN_ID, sameAddress } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { CURSOR } from "../chain/bookmark.ts";
 import { workerError } from "../errors.ts";
 import { CHAIN } from "./chain-mark.ts";

@@ -1,5 +1,6 @@
 import type { DatabaseSync } from "node:sqlite";
-import { type Address, parseTxRecord, serialiseTxRecord, type TxRecord, type TxStore } from "@conun/sdk";
+import { type Address, parseTxRecord, serialiseTxRecord, type TxStore } from "@conun/sdk";
+import type { TxRecord } from "@conun/sdk/internal";
 import { relaxed } from "./database.ts";
 
 /** How many finished transactions are kept for reference. */

@@ -1,4 +1,4 @@
-import type { AssignmentState, BatchState } from "@conun/sdk";
+import type { AssignmentState, BatchState } from "@conun/sdk/internal";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 
 /** What the market's own views say of a slot. */

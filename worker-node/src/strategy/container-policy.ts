@@ -1,9 +1,10 @@
-import { duration } from "@conun/cli-kit";
-import type { Address, ContainerCapacity, JobSpec } from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import type { Address, JobSpec } from "@conun/sdk";
+import type { ContainerCapacity, ContainerProgram } from "@conun/sdk/internal";
 import { cudaObstacle, describeOtherMaker } from "@conun/sdk/internal/node";
 import type { Directory } from "@conun/sdk/internal/pools";
 import { decodeExtension } from "@conun/sdk/protocol";
-import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram, containerTraits } from "@conun/sdk/runtimes";
+import { CONTAINER_STEPS_PER_SECOND, containerTraits } from "@conun/sdk/runtimes";
 import type { Config } from "../config/schema.ts";
 import { judgeSpec, type Policy, policyForTimed, restsOnPool } from "./policy.ts";
 import { type Refusal, refuse } from "./refusal.ts";

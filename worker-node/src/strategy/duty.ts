@@ -1,15 +1,7 @@
-import { type AssignmentState, batchRange, type ChainParameters, currentAssignments, type JobSpec } from "@conun/sdk";
+import { batchRange, currentAssignments, type JobSpec } from "@conun/sdk";
+import type { AssignmentState, ChainParameters, BatchClock as Times } from "@conun/sdk/internal";
 import { isBatchOver } from "@conun/sdk/internal";
-import {
-  auditEnd,
-  fillEnd,
-  hasQuorum,
-  isFilling,
-  quorum,
-  replaySeconds,
-  revealDeadline,
-  type BatchClock as Times,
-} from "@conun/sdk/protocol";
+import { auditEnd, fillEnd, hasQuorum, isFilling, quorum, replaySeconds, revealDeadline } from "@conun/sdk/protocol";
 import type { BatchView } from "./view.ts";
 
 /** What the chain says of a batch beside its events. Unix seconds. */

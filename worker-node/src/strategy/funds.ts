@@ -1,5 +1,5 @@
-import type { MoveGas } from "@conun/sdk";
 import { gameCost } from "@conun/sdk/dispute";
+import type { MoveGas } from "@conun/sdk/internal";
 import { max, min } from "@conun/sdk/internal";
 
 /** Transactions that there are coins for beside an opening. */

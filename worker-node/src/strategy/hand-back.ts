@@ -1,4 +1,5 @@
-import { fromUnits, type JobSpec, type Terms, toUnits } from "@conun/sdk";
+import { fromUnits, type JobSpec, toUnits } from "@conun/sdk";
+import type { Terms } from "@conun/sdk/internal";
 
 /** Claims of a slot that the market takes back for free; as in `Leaving.sol`. */
 const FREE_TURNS = 3;

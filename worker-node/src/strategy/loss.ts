@@ -1,4 +1,4 @@
-import { count, roughCon } from "@conun/cli-kit";
+import { count, roughCon } from "@conun/cli-kit/internal";
 import { costOf, netOf, type Reckoning } from "./reckoning.ts";
 import type { Refusal } from "./refusal.ts";
 

@@ -1,8 +1,8 @@
 import { batchCount, currentAssignments, sameAddress } from "@conun/sdk";
+import type { Drawn } from "@conun/sdk/internal";
 import {
   backupAttempt,
   begins,
-  type Drawn,
   firstSlots,
   isBarred,
   isFilling,

@@ -1,4 +1,6 @@
-import { formatCon, type JobSpec, mayHaveSegments } from "@conun/sdk";
+import { formatCon, type JobSpec } from "@conun/sdk";
+import type { Resources } from "@conun/sdk/internal";
+import { mayHaveSegments } from "@conun/sdk/internal";
 import { taskLimitsOf } from "@conun/sdk/private";
 import {
   begins,
@@ -9,8 +11,7 @@ import {
   shareOf,
   windowSeconds,
 } from "@conun/sdk/protocol";
-import type { Resources } from "@conun/sdk/runtimes";
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobAnnotations, JobView } from "./view.ts";

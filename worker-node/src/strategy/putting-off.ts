@@ -1,6 +1,7 @@
 // What can wait for cheaper gas. Nothing is lost by that: a result whose window is over cannot be challenged any more.
 import { type Address, batchCount, type JobSpec, sameAddress } from "@conun/sdk";
-import { type GasTariff, gasInCon, REFUND_GAS, settlementGas, withdrawalGas } from "@conun/sdk/protocol";
+import type { GasTariff } from "@conun/sdk/internal";
+import { gasInCon, REFUND_GAS, settlementGas, withdrawalGas } from "@conun/sdk/protocol";
 import { type BatchLoad, type Deal, netOf, reckon, WITHDRAWAL_PARTS } from "./reckoning.ts";
 import type { BatchView, JobView } from "./view.ts";
 

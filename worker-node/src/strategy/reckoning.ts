@@ -1,5 +1,6 @@
 import type { JobSpec } from "@conun/sdk";
-import { type GasTariff, gasInCon, haulGas, shareOf, withdrawalGas } from "@conun/sdk/protocol";
+import type { GasTariff } from "@conun/sdk/internal";
+import { gasInCon, haulGas, shareOf, withdrawalGas } from "@conun/sdk/protocol";
 import { taskPay } from "./price.ts";
 
 /** Batches of a job that are claimed in one transaction, at most. */

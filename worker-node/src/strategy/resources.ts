@@ -1,7 +1,8 @@
 import type { JobSpec } from "@conun/sdk";
+import type { Resources } from "@conun/sdk/internal";
 import { suits } from "@conun/sdk/internal/node";
-import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import type { ProgramTraits } from "@conun/sdk/runtimes";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 
 /** An amount of the resources that tasks occupy. */
 export interface Usage {

@@ -1,4 +1,5 @@
-import { type BatchScan, SCAN_BATCHES } from "@conun/sdk";
+import { SCAN_BATCHES } from "@conun/sdk";
+import type { BatchScan } from "@conun/sdk/internal";
 
 /** Batches that others have begun which are candidates at a time, and how many one page may add. */
 const MAX_BEGUN = 16;

@@ -1,6 +1,8 @@
 import { type Answer, answerOutput, type Delivery } from "@conun/sdk";
-import { leavesOf, type OutputsBundle } from "@conun/sdk/storage";
-import { CHUNK_BYTES, resultTree } from "@conun/vm";
+import type { OutputsBundle } from "@conun/sdk/internal/storage";
+import { leavesOf } from "@conun/sdk/storage";
+import { resultTree } from "@conun/vm";
+import { CHUNK_BYTES } from "@conun/vm/internal";
 
 /** Chunks in one transaction: with their proofs they stay below the 128 KiB that nodes pass on. */
 const SHOWN_AT_ONCE = 16;

@@ -1,4 +1,5 @@
-import type { Address, AllotmentId, BatchState, Hex, JobSpec } from "@conun/sdk";
+import type { Address, AllotmentId, Hex, JobSpec } from "@conun/sdk";
+import type { BatchState } from "@conun/sdk/internal";
 import type { SealedTask } from "@conun/sdk/internal/pools";
 
 /** A batch that was touched. */

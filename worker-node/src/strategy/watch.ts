@@ -1,7 +1,9 @@
-import { type AssignmentState, batchRange, currentAssignments, type Hex, type JobSpec, sameAddress } from "@conun/sdk";
+import { batchRange, currentAssignments, type Hex, type JobSpec, sameAddress } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { isBatchOver } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
-import { keccak, type ResultLeaf, WASM_PAGE_BYTES } from "@conun/vm";
+import type { ResultLeaf } from "@conun/vm";
+import { keccak, WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { concat, getBytes, toUtf8Bytes } from "ethers";
 import type { BatchView, JobView } from "./view.ts";
 

@@ -1,4 +1,4 @@
-import type { MarketEvent } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { isBarred, lastAttempt } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { ChainClock } from "../../src/chain/clock.ts";

@@ -1,4 +1,4 @@
-import { everyCommand } from "@conun/cli-kit";
+import { everyCommand } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import type { Command } from "commander";
 import { repeatEveryOption } from "../../../test/lib/repeated-options.ts";

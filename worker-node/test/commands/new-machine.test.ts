@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
-import { asTypedHere, SYSTEM_VARIABLE } from "@conun/cli-kit";
+import { asTypedHere, SYSTEM_VARIABLE } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { scriptOf } from "../../../test/lib/command.ts";

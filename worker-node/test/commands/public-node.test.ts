@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { useInvitation } from "@conun/sdk/members";
+import { useInvitation } from "@conun/sdk/internal";
 import { inputRegion, pin, programId } from "@conun/vm";
 import { install } from "@sinonjs/fake-timers";
 import { expect } from "chai";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { variableOf } from "@conun/cli-kit";
+import { variableOf } from "@conun/cli-kit/internal";
 import { con } from "@conun/sdk";
 import { expect } from "chai";
 import { loadConfig } from "../../src/config/load.ts";

@@ -1,4 +1,4 @@
-import type { ClientDeployment } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../test/lib/deployed.ts";

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
-import { payAddressesOf } from "@conun/contracts";
-import { payCode } from "@conun/contracts/deploy";
+import { payAddressesOf } from "@conun/contracts/internal";
+import { payCode } from "@conun/contracts/internal/deploy";
 import {
   approve,
   type Client,

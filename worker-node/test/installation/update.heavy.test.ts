@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { processOutput } from "@conun/cli-kit";
+import { processOutput } from "@conun/cli-kit/internal";
 import { conunPaths, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";

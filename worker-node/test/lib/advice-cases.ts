@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import type { Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit/internal";
 import { con, toUnits } from "@conun/sdk";
 import { expect } from "chai";
 import { mattersOf } from "../../src/alerts/matters.ts";

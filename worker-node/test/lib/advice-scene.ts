@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit/internal";
 import { type ConunError, con, getAccount, getJobState, type Hex, type JobId, transfer } from "@conun/sdk";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { expect } from "chai";

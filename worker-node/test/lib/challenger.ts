@@ -3,7 +3,6 @@ import {
   type Client,
   challenge,
   follow,
-  type Game,
   getDisputeEvents,
   getGameClock,
   type Hex,
@@ -14,10 +13,10 @@ import {
   pickPart,
   readContract,
   type Segment,
-  type Trail,
   trailEvent,
   writeContract,
 } from "@conun/sdk";
+import type { Game, Trail } from "@conun/sdk/internal";
 import { until } from "./wait.ts";
 
 /** A game that somebody without a cause has begun. */

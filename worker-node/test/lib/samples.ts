@@ -1,12 +1,5 @@
-import {
-  type Address,
-  type AllotmentId,
-  type AssignmentState,
-  type Hex,
-  type JobSpec,
-  NOBODY,
-  ZERO_HASH,
-} from "@conun/sdk";
+import { type Address, type AllotmentId, type Hex, type JobSpec, NOBODY, ZERO_HASH } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { untouched } from "@conun/sdk/protocol";
 import type { Commitment } from "../../src/store/journal.ts";
 import type { BatchView, JobView, Self } from "../../src/strategy/view.ts";

@@ -1,5 +1,6 @@
 import type { TaskInput } from "@conun/vm";
-import { createPool, type ExecutedTask, type PoolOptions } from "@conun/vm/pool";
+import type { ExecutedTask } from "@conun/vm/internal/pool";
+import { createPool, type PoolOptions } from "@conun/vm/pool";
 import { readJoinCode } from "../../src/fleet/join-code.ts";
 import { Seat } from "../../src/fleet/seat.ts";
 import type { SeatPool } from "../../src/fleet/seat-tasks.ts";

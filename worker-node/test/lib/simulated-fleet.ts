@@ -2,7 +2,7 @@
 // test plays the market.
 import { DatabaseSync } from "node:sqlite";
 import { con } from "@conun/sdk";
-import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm/internal";
 import { Random } from "../../../vm/test/fuzz/random.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import { isDelegableJob } from "../../src/fleet/public/delegation.ts";

@@ -2,7 +2,12 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
-import { type ChainParameters, type ConunParameters, type GameParameters, parametersOf } from "@conun/contracts/deploy";
+import {
+  type ChainParameters,
+  type ConunParameters,
+  type GameParameters,
+  parametersOf,
+} from "@conun/contracts/internal/deploy";
 import {
   approve,
   authorise,

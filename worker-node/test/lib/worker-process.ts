@@ -6,8 +6,10 @@
  * before it is stored or sent; `sent:X`: shortly after X was signed, so about when it is sent.
  */
 
-import { disputeGameAbi, iJobMarketAbi } from "@conun/contracts";
-import type { ClientDeployment, Hex } from "@conun/sdk";
+import { disputeGameAbi } from "@conun/contracts";
+import { iJobMarketAbi } from "@conun/contracts/internal";
+import type { Hex } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { Interface, type Provider, type TransactionRequest, Wallet } from "ethers";
 import type { ConfigInput } from "../../src/config/schema.ts";
 import { createLog } from "../../src/log.ts";

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { inputRegion } from "@conun/vm";
-import { createPool, type Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { WorkerError } from "../../src/errors.ts";
 import { Computer } from "../../src/runtime/computer.ts";

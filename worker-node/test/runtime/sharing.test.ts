@@ -12,7 +12,7 @@ import {
   httpBlockSource,
   ProviderBook,
   parseCid,
-} from "@conun/sdk/storage/parts";
+} from "@conun/sdk/internal/storage";
 import { expect } from "chai";
 import { countedService, libraryIn, originCopies, programOf, publishJob } from "../../../bench/scale/origin.ts";
 import { peerUrl, scopeOfService } from "../../src/runtime/storage-peers.ts";

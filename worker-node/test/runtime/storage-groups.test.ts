@@ -1,4 +1,5 @@
-import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "@conun/sdk/storage";
+import type { OutputsBundle } from "@conun/sdk/internal/storage";
+import { bundleTree, encodeOutputsBundle } from "@conun/sdk/storage";
 import { type Hex, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { Bench, noise } from "../../../sdk/test/storage/helpers.ts";

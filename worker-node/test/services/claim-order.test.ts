@@ -1,6 +1,6 @@
 import { mock } from "node:test";
 import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import { turnaroundSeconds } from "../../src/fleet/public/check-rules.ts";
 import { DELEGATION } from "../../src/fleet/public/delegation.ts";

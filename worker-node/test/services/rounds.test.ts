@@ -1,4 +1,5 @@
-import type { Cursor, MarketEvent } from "@conun/sdk";
+import type { Cursor } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { Bookmark } from "../../src/chain/bookmark.ts";
 import { MarketView } from "../../src/chain/market-view.ts";

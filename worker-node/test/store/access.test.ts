@@ -3,7 +3,8 @@ import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { ErrorDescription, Hex } from "@conun/sdk";
+import type { Hex } from "@conun/sdk";
+import type { ErrorDescription } from "@conun/sdk/internal";
 import { type AssignmentId, commitment } from "@conun/vm";
 import { expect } from "chai";
 import { parseConfig } from "../../src/config/load.ts";

@@ -1,4 +1,4 @@
-import type { TxRecord } from "@conun/sdk";
+import type { TxRecord } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { Notes } from "../../src/store/notes.ts";
 import { sqliteTxStore } from "../../src/store/tx-store.ts";

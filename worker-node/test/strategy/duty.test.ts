@@ -1,4 +1,5 @@
-import type { AssignmentState, AssignmentStatus, ChainParameters, JobSpec } from "@conun/sdk";
+import type { JobSpec } from "@conun/sdk";
+import type { AssignmentState, AssignmentStatus, ChainParameters } from "@conun/sdk/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { type Duty, type DutyFacts, dutyOf, type Keeping } from "../../src/strategy/duty.ts";

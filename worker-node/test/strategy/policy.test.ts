@@ -1,6 +1,6 @@
 import { con } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { parseConfig } from "../../src/config/load.ts";

@@ -1,5 +1,5 @@
 import { batchCount, batchRange, con, DEFAULT_PRICES, type JobSpec, NOBODY, ZERO_HASH } from "@conun/sdk";
-import type { GasTariff } from "@conun/sdk/protocol";
+import type { GasTariff } from "@conun/sdk/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { planJob } from "../../../sdk/src/requester/plan/plan.ts";

@@ -1,5 +1,6 @@
-import type { MoveGas, ResultRoot } from "@conun/sdk";
+import type { ResultRoot } from "@conun/sdk";
 import { MOVE_GAS } from "@conun/sdk";
+import type { MoveGas } from "@conun/sdk/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { optionalStepMs, secondsToVerify } from "../../src/strategy/challenge-time.ts";

@@ -1,4 +1,4 @@
-import type { Course } from "@conun/sdk/history";
+import type { Course } from "@conun/sdk/internal";
 
 const DAY = 86_400;
 const MOST_DAYS = 7;

@@ -1,4 +1,5 @@
-import { CORE_WATTS, type Rates, ratesOf } from "@conun/sdk/protocol";
+import type { Rates } from "@conun/sdk/internal";
+import { CORE_WATTS, ratesOf } from "@conun/sdk/protocol";
 
 export const CURRENCIES = ["KRW", "USD"] as const;
 export type Currency = (typeof CURRENCIES)[number];

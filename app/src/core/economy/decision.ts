@@ -1,4 +1,4 @@
-import type { DescribedCall } from "@conun/sdk/economy";
+import type { DescribedCall } from "@conun/sdk/internal/economy";
 import type { Sentences } from "../events/sentence.ts";
 import { roleOf } from "../events/variant.ts";
 

@@ -1,4 +1,4 @@
-import type { Budget, Payment } from "@conun/sdk/economy";
+import type { Budget, Payment } from "@conun/sdk/internal/economy";
 
 /** How a budget is used, in its asset's least unit. */
 export interface Use {

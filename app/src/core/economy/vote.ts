@@ -1,4 +1,4 @@
-import type { Proposal } from "@conun/sdk/economy";
+import type { Proposal } from "@conun/sdk/internal/economy";
 import { plainTitle } from "../format.ts";
 
 /** The steps that a proposal goes through. `move` waits for somebody to move it on, which anybody may do. */

@@ -1,4 +1,4 @@
-import type { Course } from "@conun/sdk/history";
+import type { Course } from "@conun/sdk/internal";
 
 /** The last price that anything was computed for. */
 export const lastPrice = ({ periods }: Course): bigint | undefined =>

@@ -1,4 +1,4 @@
-import type { AtWork, ShownResult } from "@conun/sdk/history";
+import type { AtWork, ShownResult } from "@conun/sdk/internal";
 import type { CellState } from "../cells.ts";
 
 /** A result with the cell that shows it. */

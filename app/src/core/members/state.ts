@@ -1,4 +1,5 @@
-import { isBehind, type MemberStatus } from "@conun/sdk/members";
+import type { MemberStatus } from "@conun/sdk/internal";
+import { isBehind } from "@conun/sdk/members";
 
 export const STATES = ["well", "behind", "alerts", "silent"] as const;
 export type State = (typeof STATES)[number];

@@ -1,5 +1,5 @@
 import type { Address } from "@conun/sdk";
-import type { Choice, Proposal } from "@conun/sdk/economy";
+import type { Choice, Proposal } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 import { either, graph } from "../graph.ts";
 import { chainLog } from "../log.ts";

@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import type { Purchase, Sale, Vault, Votes } from "@conun/sdk/economy";
+import type { Purchase, Sale, Vault } from "@conun/sdk/economy";
+import type { Votes } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 
 export interface Voting extends Votes {

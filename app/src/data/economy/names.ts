@@ -1,5 +1,5 @@
 import type { Address, Client, Hex } from "@conun/sdk";
-import type { Asset } from "@conun/sdk/economy";
+import type { Asset } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 import { either, graph } from "../graph.ts";
 import { chainLog, chainLogStart } from "../log.ts";

@@ -1,7 +1,7 @@
 import type { Address, Hex, JobId } from "@conun/sdk";
-import type { Sponsorship } from "@conun/sdk/economy";
-import type { JobRow } from "@conun/sdk/history";
 import { jobsPage } from "@conun/sdk/history";
+import type { JobRow } from "@conun/sdk/internal";
+import type { Sponsorship } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 import { ask } from "../history.ts";
 

@@ -1,4 +1,4 @@
-import type { Asset, DescribedCall, ProposedCall } from "@conun/sdk/economy";
+import type { Asset, DescribedCall, ProposedCall } from "@conun/sdk/internal/economy";
 import type { Wanted } from "../../core/economy/propose.ts";
 import { reader } from "../conun.ts";
 import { readAssets } from "./names.ts";
@@ -13,11 +13,15 @@ export interface Drafted {
 
 /** Encodes a call, and reads back what was encoded. @throws ConunError `ARGUMENT_INVALID` for values that do not fit. */
 export async function draft({ contract, name, args }: Wanted): Promise<Drafted | undefined> {
-  const [{ client }, economy] = await Promise.all([reader(), import("@conun/sdk/economy")]);
+  const [{ client }, economy, { encodeCall }] = await Promise.all([
+    reader(),
+    import("@conun/sdk/economy"),
+    import("@conun/sdk/internal/economy"),
+  ]);
   const known = economy.proposable(client).find((one) => one === contract);
   const to = known && client.deployment[known];
   if (known === undefined || to === undefined) return undefined;
-  const call = { to, data: economy.encodeCall(known, name, args), value: 0n };
+  const call = { to, data: encodeCall(known, name, args), value: 0n };
   const does = economy.describeCall(client, call);
   const asset = assetOf(does);
   const assets = await readAssets(client, asset === undefined ? [] : [asset], AbortSignal.timeout(10_000));

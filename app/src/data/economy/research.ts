@@ -1,5 +1,5 @@
 import type { Address, Hex } from "@conun/sdk";
-import type { Project } from "@conun/sdk/economy";
+import type { Project } from "@conun/sdk/internal/economy";
 import { type Flow, NO_FLOW } from "../../core/economy/research.ts";
 import { reader } from "../conun.ts";
 import { either, graph } from "../graph.ts";

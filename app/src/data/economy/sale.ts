@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import type { Purchase, Quote, Sale, SignedPermit } from "@conun/sdk/economy";
+import type { Purchase, Quote, Sale } from "@conun/sdk/economy";
+import type { SignedPermit } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 import { network } from "../network.ts";
 

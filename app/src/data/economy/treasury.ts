@@ -1,5 +1,5 @@
 import type { Address, Hex } from "@conun/sdk";
-import type { Asset, Budget, Payment } from "@conun/sdk/economy";
+import type { Asset, Budget, Payment } from "@conun/sdk/internal/economy";
 import { reader } from "../conun.ts";
 import { either, graph } from "../graph.ts";
 

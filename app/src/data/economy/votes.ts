@@ -1,5 +1,5 @@
 import type { Address, Client, Hex } from "@conun/sdk";
-import type { Asset, DescribedCall, Proposal, Proposed, Veto } from "@conun/sdk/economy";
+import type { Asset, DescribedCall, Proposal, Proposed, Veto } from "@conun/sdk/internal/economy";
 import type { Rules } from "../../core/economy/decision.ts";
 import { reader } from "../conun.ts";
 import { either, graph } from "../graph.ts";

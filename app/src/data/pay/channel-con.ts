@@ -6,7 +6,7 @@ export async function readChannelCon(client: Client, owner: Address, signal: Abo
   // A browser that refuses IndexedDB has no channels.
   const books = await booksOf("purse").catch(() => []);
   if (books.length === 0) return 0n;
-  const { conInChannel } = await import("@conun/sdk/pay/parts");
+  const { conInChannel } = await import("@conun/sdk/internal/pay");
   const amounts = await Promise.all(books.map((book) => conInChannel(client, storeOf(book), owner, signal)));
   return amounts.reduce((all, one) => all + one, 0n);
 }

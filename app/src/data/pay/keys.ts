@@ -1,5 +1,5 @@
 /** Encrypts the keys of this browser's channels and terminals under one master key. */
-import type { PayStore } from "@conun/sdk/pay";
+import type { PayStore } from "@conun/sdk/internal/pay";
 import { signal } from "@preact/signals";
 import { decryptKeystoreJsonSync, encryptKeystoreJsonSync, Wallet } from "../ethers.ts";
 import { allBooks, KINDS, storeOf } from "./store.ts";

@@ -1,4 +1,4 @@
-import type { PayStore } from "@conun/sdk/pay";
+import type { PayStore } from "@conun/sdk/internal/pay";
 import { signal } from "@preact/signals";
 import { promisifyRequest } from "idb-keyval";
 import { network } from "../network.ts";

@@ -1,5 +1,6 @@
-import type { Job, Recheck, RecheckProgress } from "@conun/sdk";
-import { isSuspended } from "@conun/vm";
+import type { Job, Recheck } from "@conun/sdk";
+import type { RecheckProgress } from "@conun/sdk/internal";
+import { isSuspended } from "@conun/vm/internal";
 import type { Computed } from "../../compute/computer.ts";
 import { Computer } from "../../compute/computer.ts";
 import { runOn } from "../../compute/run-task.ts";

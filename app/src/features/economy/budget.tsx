@@ -1,4 +1,4 @@
-import type { Budget as Known, Payment } from "@conun/sdk/economy";
+import type { Budget as Known, Payment } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { partOf } from "../../core/economy/sale.ts";
 import { useOf } from "../../core/economy/treasury.ts";

@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import type { Asset, Purchase, Quote, Sale, SignedPermit } from "@conun/sdk/economy";
+import type { Purchase, Quote, Sale } from "@conun/sdk/economy";
+import type { Asset, SignedPermit } from "@conun/sdk/internal/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { remembered } from "../../browser/remembered.ts";

@@ -1,5 +1,5 @@
 import type { Address } from "@conun/sdk";
-import type { Choice } from "@conun/sdk/economy";
+import type { Choice } from "@conun/sdk/internal/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { titleOf } from "../../core/economy/vote.ts";

@@ -1,4 +1,4 @@
-import type { DescribedCall } from "@conun/sdk/economy";
+import type { DescribedCall } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { changesOf, isKnown, type Rules, rawValue } from "../../core/economy/decision.ts";
 import { capital, fill, nameOf, type Piece, type Sentences } from "../../core/events/sentence.ts";

@@ -1,4 +1,4 @@
-import type { Payment } from "@conun/sdk/economy";
+import type { Payment } from "@conun/sdk/internal/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { publicLink } from "../../core/economy/links.ts";

@@ -1,4 +1,4 @@
-import type { Asset } from "@conun/sdk/economy";
+import type { Asset } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import type { Fields, Idea } from "../../core/economy/propose.ts";
 import { brief } from "../../core/events/sentence.ts";

@@ -1,5 +1,5 @@
 import type { Address } from "@conun/sdk";
-import type { Project, Sponsorship } from "@conun/sdk/economy";
+import type { Project, Sponsorship } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";
 import { day, shortCon, shortHex, wholeNumber } from "../../core/format.ts";

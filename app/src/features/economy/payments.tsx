@@ -1,4 +1,4 @@
-import type { Payment } from "@conun/sdk/economy";
+import type { Payment } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { dueOf } from "../../core/economy/treasury.ts";
 import { relativeTime } from "../../core/format.ts";

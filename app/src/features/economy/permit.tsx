@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import type { Purchase, Sale, SignedPermit } from "@conun/sdk/economy";
+import type { Purchase, Sale } from "@conun/sdk/economy";
+import type { SignedPermit } from "@conun/sdk/internal/economy";
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";

@@ -1,5 +1,5 @@
 import type { Address } from "@conun/sdk";
-import type { ProposedCall } from "@conun/sdk/economy";
+import type { ProposedCall } from "@conun/sdk/internal/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";

@@ -1,4 +1,4 @@
-import type { Asset } from "@conun/sdk/economy";
+import type { Asset } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { shortAmount } from "../../core/amounts.ts";
 import { decimal } from "../../core/format.ts";

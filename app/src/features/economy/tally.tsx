@@ -1,4 +1,4 @@
-import type { Proposal } from "@conun/sdk/economy";
+import type { Proposal } from "@conun/sdk/internal/economy";
 import type { JSX } from "preact";
 import { tallyOf } from "../../core/economy/vote.ts";
 import { shortCon } from "../../core/format.ts";

@@ -1,4 +1,5 @@
-import type { Address, ChallengeCost, Contestable, Job, JobId, Recheck } from "@conun/sdk";
+import type { Address, Contestable, Job, JobId, Recheck } from "@conun/sdk";
+import type { ChallengeCost } from "@conun/sdk/internal";
 import { effect } from "@preact/signals";
 import type { JSX } from "preact";
 import { fullTime, shortCon } from "../../core/format.ts";

@@ -1,5 +1,5 @@
-import type { Address, Conun, DisputePlayer, GameEnd, PlayedGame, PlayerEvent } from "@conun/sdk";
-import type { GameClock, Rest } from "@conun/sdk/dispute";
+import type { Address, Conun, DisputePlayer, PlayedGame } from "@conun/sdk";
+import type { GameClock, GameEnd, PlayerEvent, Rest } from "@conun/sdk/internal";
 import { signal } from "@preact/signals";
 import { Tracer } from "../../compute/tracer.ts";
 import { keyOf, type Objection, type ObjectionEnd, refOf } from "../../core/objection.ts";

@@ -1,4 +1,4 @@
-import type { Earned } from "@conun/sdk/history";
+import type { Earned } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { shortCon, toNumber, wholeNumber } from "../../core/format.ts";
 import type { Periods } from "../../core/periods.ts";

@@ -1,4 +1,4 @@
-import type { Machine, Mistake, Provider } from "@conun/sdk/history";
+import type { Machine, Mistake, Provider } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";

@@ -1,4 +1,5 @@
-import { type DataRequest, type DisputeStory, dispute as disputeQuestion } from "@conun/sdk/history";
+import { dispute as disputeQuestion } from "@conun/sdk/history";
+import type { DataRequest, DisputeStory } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";

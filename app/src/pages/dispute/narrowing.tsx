@@ -1,4 +1,4 @@
-import type { Dispute } from "@conun/sdk/history";
+import type { Dispute } from "@conun/sdk/internal";
 import { ROUND_PARTS } from "@conun/sdk/protocol";
 import type { ComponentChildren, JSX } from "preact";
 import { ALL_STEPS, type Round, roundsOf } from "../../core/dispute.ts";

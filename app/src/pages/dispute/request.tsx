@@ -1,4 +1,4 @@
-import type { DataRequest } from "@conun/sdk/history";
+import type { DataRequest } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";
 import { shown } from "../../core/dispute-evidence.ts";

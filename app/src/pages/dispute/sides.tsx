@@ -1,4 +1,4 @@
-import type { Dispute } from "@conun/sdk/history";
+import type { Dispute } from "@conun/sdk/internal";
 import type { ComponentChildren, JSX } from "preact";
 import { outcomeOf, whoseTurn } from "../../core/dispute.ts";
 import { relativeTime } from "../../core/format.ts";

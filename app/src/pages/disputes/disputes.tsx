@@ -1,9 +1,5 @@
-import {
-  type Disputes as Data,
-  type DataRequest,
-  type Dispute,
-  disputes as disputesQuestion,
-} from "@conun/sdk/history";
+import { type Disputes as Data, disputes as disputesQuestion } from "@conun/sdk/history";
+import type { DataRequest, Dispute } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";

@@ -1,4 +1,4 @@
-import type { Dispute } from "@conun/sdk/history";
+import type { Dispute } from "@conun/sdk/internal";
 import { ROUND_PARTS } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
 

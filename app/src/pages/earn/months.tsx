@@ -1,4 +1,5 @@
-import { type Rates, referencePriceOf } from "@conun/sdk/protocol";
+import type { Rates } from "@conun/sdk/internal";
+import { referencePriceOf } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
 import type { Demand } from "../../core/earn/demand.ts";
 import type { Currency } from "../../core/earn/entries.ts";

@@ -1,4 +1,4 @@
-import type { Course } from "@conun/sdk/history";
+import type { Course } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";

@@ -1,4 +1,4 @@
-import type { Course } from "@conun/sdk/history";
+import type { Course } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { duration, fullTime, shortCon } from "../../core/format.ts";
 import { lastPrice } from "../../core/front/course.ts";

@@ -1,4 +1,5 @@
-import type { JobDispute, JobView } from "@conun/sdk/history";
+import type { JobView } from "@conun/sdk/history";
+import type { JobDispute } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";
 import type { CellState } from "../../core/cells.ts";

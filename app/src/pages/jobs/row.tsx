@@ -1,4 +1,4 @@
-import type { JobRow } from "@conun/sdk/history";
+import type { JobRow } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";
 import { shortHex, wholeNumber } from "../../core/format.ts";

@@ -1,4 +1,4 @@
-import type { NetworkMember } from "@conun/sdk/members";
+import type { NetworkMember } from "@conun/sdk/internal";
 import type { State } from "../../core/members/state.ts";
 import type { Sighting } from "../../data/members.ts";
 import { language } from "../../text/language.ts";

@@ -1,6 +1,6 @@
 import type { Address, Estimate, JobSpec, PreparedRepost } from "@conun/sdk";
-import type { LikelySecret, Missing } from "@conun/sdk/scripts";
-import type { RowForm, TableProblem } from "@conun/sdk/tables";
+import type { RowForm, TableProblem } from "@conun/sdk/internal";
+import type { LikelySecret, Missing } from "@conun/sdk/internal/scripts";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import type { Draft, Setting } from "../../core/new-draft.ts";
 import type { ScriptFailure } from "../../core/new-failure.ts";

@@ -1,5 +1,5 @@
+import type { TableProblem } from "@conun/sdk/internal";
 import { PROVABLE_STEPS } from "@conun/sdk/protocol";
-import type { TableProblem } from "@conun/sdk/tables";
 import type { JSX } from "preact";
 import { bytes, shortNumber } from "../../core/format.ts";
 import { MOST_DATA_BYTES, MOST_INPUT_BYTES } from "../../core/new-limits.ts";

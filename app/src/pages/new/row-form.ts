@@ -1,5 +1,6 @@
 import type { Conun, EstimateOptions, LoadedProgram } from "@conun/sdk";
-import { type RowForm, TableError, tryRowForms } from "@conun/sdk/tables";
+import type { RowForm } from "@conun/sdk/internal";
+import { TableError, tryRowForms } from "@conun/sdk/tables";
 import type { Inputs } from "../../core/new-draft.ts";
 import { rowsOf } from "../../core/new-table.ts";
 

@@ -1,4 +1,4 @@
-import type { RowForm } from "@conun/sdk/tables";
+import type { RowForm } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
 import type { Inputs } from "../../core/new-draft.ts";

@@ -2,9 +2,11 @@
 import { Posting } from "@conun/sdk/internal/request";
 import "../../older.ts";
 import { Conun, ConunError, type Hex, jobIdOf, type LoadedProgram, type PreparedRepost } from "@conun/sdk";
+import type { RowForm } from "@conun/sdk/internal";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
-import { type RowForm, TableError } from "@conun/sdk/tables";
-import { type TaskResult, trapName } from "@conun/vm";
+import { TableError } from "@conun/sdk/tables";
+import type { TaskResult } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
 import { describeSeed } from "../../core/job-seed.ts";

@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import { getPayToken, type ListRow, type PayList, PayLists, type PayToken, parseListCode } from "@conun/sdk/pay";
+import type { ListRow } from "@conun/sdk/internal/pay";
+import { getPayToken, type PayList, PayLists, type PayToken, parseListCode } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { fullTime } from "../../core/format.ts";

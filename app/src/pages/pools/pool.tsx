@@ -1,4 +1,5 @@
-import { type Address, addPoolMember, type PoolWorker, removePoolMember, sameAddress } from "@conun/sdk";
+import { type Address, addPoolMember, removePoolMember, sameAddress } from "@conun/sdk";
+import type { PoolWorker } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { href } from "../../browser/place.ts";

@@ -1,4 +1,5 @@
-import { createPool, isPoolName, type Pool } from "@conun/sdk";
+import { createPool, isPoolName } from "@conun/sdk";
+import type { Pool } from "@conun/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { href, place } from "../../browser/place.ts";

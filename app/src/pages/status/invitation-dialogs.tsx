@@ -1,6 +1,6 @@
+import type { UserUsage } from "@conun/sdk/internal";
 import { MAX_MACHINES } from "@conun/sdk/internal";
 import type { DecisionAnswer } from "@conun/sdk/internal/pools";
-import type { UserUsage } from "@conun/sdk/protocol";
 import { useSignal } from "@preact/signals";
 import type { ComponentType, JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";

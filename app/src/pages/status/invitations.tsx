@@ -1,4 +1,4 @@
-import type { UserUsage } from "@conun/sdk/protocol";
+import type { UserUsage } from "@conun/sdk/internal";
 import type { JSX } from "preact";
 import type { Administration } from "../../data/administration.ts";
 import { Section } from "../../parts/page.tsx";

@@ -1,5 +1,5 @@
+import type { UsageReport } from "@conun/sdk/internal";
 import type { NetworkStatus } from "@conun/sdk/internal/status";
-import type { UsageReport } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
 import { totalsOf } from "../../core/status.ts";

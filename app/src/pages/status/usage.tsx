@@ -1,4 +1,5 @@
-import { pricePerHour, referencePriceOf, type UsageReport, type UserUsage } from "@conun/sdk/protocol";
+import type { UsageReport, UserUsage } from "@conun/sdk/internal";
+import { pricePerHour, referencePriceOf } from "@conun/sdk/protocol";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { bytes } from "../../core/format.ts";

@@ -1,5 +1,5 @@
+import { TEXT_BYTES } from "@conun/sdk/internal/pay";
 import type { Till } from "@conun/sdk/pay";
-import { TEXT_BYTES } from "@conun/sdk/pay/parts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";

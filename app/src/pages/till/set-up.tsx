@@ -1,6 +1,6 @@
 import type { Address } from "@conun/sdk";
+import { NAME_BYTES } from "@conun/sdk/internal/pay";
 import { approveTill, Till } from "@conun/sdk/pay";
-import { NAME_BYTES } from "@conun/sdk/pay/parts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";

@@ -1,4 +1,5 @@
-import type { Address, JobId, JobState, PlayedGame, VerifiedResult, VerifyProgress } from "@conun/sdk";
+import type { Address, JobId, JobState, PlayedGame } from "@conun/sdk";
+import type { VerifiedResult, VerifyProgress } from "@conun/sdk/internal";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

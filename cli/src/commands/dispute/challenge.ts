@@ -1,18 +1,14 @@
-import { coinName } from "@conun/cli-kit";
+import { coinName } from "@conun/cli-kit/internal";
 import {
   type Accused,
-  type ChallengeOptions,
   type Conun,
   formatCon,
   getGasFunds,
   type Job,
   type PlayedGame,
-  type PlayerEvent,
-  type Rest,
-  type VerifyProgress,
-  type WorkingCapital,
   workingCapital,
 } from "@conun/sdk";
+import type { ChallengeOptions, PlayerEvent, Rest, VerifyProgress, WorkingCapital } from "@conun/sdk/internal";
 import { feeCap } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { count, timeText } from "../../output/output.ts";

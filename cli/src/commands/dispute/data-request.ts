@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
-import { coinName } from "@conun/cli-kit";
-import { type DemandKind, formatCon, getDemandPayment, type RequestedData } from "@conun/sdk";
+import { coinName } from "@conun/cli-kit/internal";
+import { formatCon, getDemandPayment, type RequestedData } from "@conun/sdk";
+import type { DemandKind } from "@conun/sdk/internal";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

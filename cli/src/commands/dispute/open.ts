@@ -1,4 +1,5 @@
-import { batchRange, formatCon, type Job, type VerifiedResult } from "@conun/sdk";
+import { batchRange, formatCon, type Job } from "@conun/sdk";
+import type { VerifiedResult } from "@conun/sdk/internal";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

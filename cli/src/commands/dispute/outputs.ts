@@ -1,5 +1,6 @@
-import { coinName } from "@conun/cli-kit";
-import { formatCon, type Unshown } from "@conun/sdk";
+import { coinName } from "@conun/cli-kit/internal";
+import { formatCon } from "@conun/sdk";
+import type { Unshown } from "@conun/sdk/internal";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

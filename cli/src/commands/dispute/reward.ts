@@ -6,9 +6,8 @@ import {
   getRestingRewards,
   getRewardClaim,
   isContractError,
-  type RestingReward,
-  type RewardClaim,
 } from "@conun/sdk";
+import type { RestingReward, RewardClaim } from "@conun/sdk/internal";
 import { connect, feeCap } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

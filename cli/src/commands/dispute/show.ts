@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type DisputeExplanation, explainDispute, hash, type LeafFields } from "@conun/sdk";
+import { type DisputeExplanation, explainDispute, hash } from "@conun/sdk";
+import type { LeafFields } from "@conun/sdk/internal";
 import { StorageError } from "@conun/sdk/storage";
-import { trapName } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { pairs, type Row, timeline, timeText } from "../../output/output.ts";

@@ -1,4 +1,4 @@
-import { coinName } from "@conun/cli-kit";
+import { coinName } from "@conun/cli-kit/internal";
 import { type Address, formatCon, getBondCredit, withdrawBonds } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";

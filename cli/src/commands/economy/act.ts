@@ -1,5 +1,5 @@
 import { failure, type Hex } from "@conun/sdk";
-import type { Asset } from "@conun/sdk/economy";
+import type { Asset } from "@conun/sdk/internal/economy";
 import type { Conun } from "@conun/sdk/node";
 import { formatUnits } from "ethers";
 import { connect } from "../../connect.ts";

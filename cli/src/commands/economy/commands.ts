@@ -1,5 +1,5 @@
-import type { Actions } from "@conun/cli-kit";
-import { VAULT_NAMES } from "@conun/contracts";
+import type { Actions } from "@conun/cli-kit/internal";
+import { VAULT_NAMES } from "@conun/contracts/internal";
 import { Argument, type Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { addresses, addressIn, amount, big, JOB, whole } from "../job/options.ts";

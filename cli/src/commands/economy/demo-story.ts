@@ -1,5 +1,5 @@
-import { roughCon } from "@conun/cli-kit";
-import { deployLocalSale } from "@conun/contracts/deploy";
+import { roughCon } from "@conun/cli-kit/internal";
+import { deployLocalSale } from "@conun/contracts/internal/deploy";
 import { type Address, type Client, claimReward, con, getBalance, monthOf, readContract } from "@conun/sdk";
 import {
   buy,
@@ -9,13 +9,11 @@ import {
   collectProceeds,
   delegate,
   donate,
-  encodeCall,
   executeProposal,
   getHolding,
   getProject,
   getProposal,
   getSale,
-  type ProposedCall,
   propose,
   queueProposal,
   reclaimGrant,
@@ -26,6 +24,7 @@ import {
   splitFees,
   sponsorJob,
 } from "@conun/sdk/economy";
+import { encodeCall, type ProposedCall } from "@conun/sdk/internal/economy";
 import type { Conun } from "@conun/sdk/node";
 import { windowSeconds } from "@conun/sdk/protocol";
 import { formatEther, parseEther } from "ethers";

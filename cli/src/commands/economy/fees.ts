@@ -1,5 +1,6 @@
-import { roughCon } from "@conun/cli-kit";
-import { type FeeShares, getFeeSplit, splitFees } from "@conun/sdk/economy";
+import { roughCon } from "@conun/cli-kit/internal";
+import { getFeeSplit, splitFees } from "@conun/sdk/economy";
+import type { FeeShares } from "@conun/sdk/internal/economy";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { conText, pairs, type Row } from "../../output/output.ts";

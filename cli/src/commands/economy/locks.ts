@@ -1,8 +1,9 @@
 // Locked CON on a network that took over a token: there it is kept by account, not in named allocations.
 
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, type Client, getBalance } from "@conun/sdk";
-import { getLocks, type Lock, releaseLocks } from "@conun/sdk/economy";
+import { getLocks, releaseLocks } from "@conun/sdk/economy";
+import type { Lock } from "@conun/sdk/internal/economy";
 import type { Context } from "../../globals.ts";
 import { type Columns, conText, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";

@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, getBalance } from "@conun/sdk";
 import {
   cancelSponsorship,
@@ -6,7 +6,6 @@ import {
   getProject,
   getProjects,
   getSponsorships,
-  type Project,
   paySponsorship,
   reclaimGrant,
   registerProject,
@@ -15,6 +14,7 @@ import {
   suspendProject,
 } from "@conun/sdk/economy";
 import { DAY_MS } from "@conun/sdk/internal";
+import type { Project } from "@conun/sdk/internal/economy";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

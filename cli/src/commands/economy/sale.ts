@@ -1,7 +1,6 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, type Client, sameAddress } from "@conun/sdk";
 import {
-  type Asset,
   buy,
   claimPurchase,
   formatSalePermit,
@@ -14,10 +13,9 @@ import {
   requireHolding,
   revokeSalePermits,
   type Sale,
-  type SalePermit,
-  type SignedPermit,
   signSalePermit,
 } from "@conun/sdk/economy";
+import type { Asset, SalePermit, SignedPermit } from "@conun/sdk/internal/economy";
 import { parseUnits } from "ethers";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";

@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import type { Address, Hex } from "@conun/sdk";
 import {
   announcePayment,
-  type Budget,
   COIN,
   cancelPayment,
   getAsset,
@@ -11,6 +10,7 @@ import {
   getPayments,
   makePayment,
 } from "@conun/sdk/economy";
+import type { Budget } from "@conun/sdk/internal/economy";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import { readNamed } from "../../files.ts";

@@ -1,5 +1,5 @@
-import { roughCon } from "@conun/cli-kit";
-import { VAULT_NAMES, type VaultName } from "@conun/contracts";
+import { roughCon } from "@conun/cli-kit/internal";
+import { VAULT_NAMES, type VaultName } from "@conun/contracts/internal";
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
 import { connect, networkOf } from "../../connect.ts";

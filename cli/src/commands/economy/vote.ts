@@ -1,24 +1,21 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, unlessDone } from "@conun/sdk";
 import {
-  type Choice,
   castVote,
   delegate,
   describeCall,
-  encodeCall,
   executeProposal,
   functionsOf,
   getProposal,
   getProposals,
   getVotes,
   getWeight,
-  type Proposal,
-  type ProposedCall,
   proposable,
   propose,
   queueProposal,
   reservedFor,
 } from "@conun/sdk/economy";
+import { type Choice, encodeCall, type Proposal, type ProposedCall } from "@conun/sdk/internal/economy";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { type Job, type RunEvent, runJob, type TaskResult } from "@conun/sdk";
+import { type Job, runJob, type TaskResult } from "@conun/sdk";
+import type { RunEvent } from "@conun/sdk/internal";
 import { isLost, type StoredFolder } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";

@@ -1,6 +1,7 @@
 /** Gives a task stream one row in `conun job list`. */
-import type { Conun, Job, JobsQuestion, PastJob, PastJobs, PostedJob, Provenance } from "@conun/sdk";
+import type { Conun, Job, PostedJob } from "@conun/sdk";
 import { batchCount } from "@conun/sdk";
+import type { JobsQuestion, PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { sum } from "@conun/sdk/internal";
 import { type JobTree, type Names, type QueuedJob, STREAM_ROLES } from "@conun/sdk/internal/status";
 import type { JobNames } from "./job-names.ts";

@@ -1,6 +1,7 @@
-import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
+import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit/internal";
 import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
-import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
+import { address } from "@conun/sdk";
+import type { PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { threadHoursFigure } from "@conun/sdk/internal";
 import { chainTime, JobReports, leasesOf, type Names, readNames } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";

@@ -1,9 +1,9 @@
-import { roughCon, withoutCursor } from "@conun/cli-kit";
+import { roughCon, withoutCursor } from "@conun/cli-kit/internal";
 import { describeError, type LoadedProgram, type TaskResult } from "@conun/sdk";
 import { keyOf } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { usedText } from "../../lab/summary.ts";

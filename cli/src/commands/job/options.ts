@@ -1,4 +1,4 @@
-import { whole } from "@conun/cli-kit";
+import { whole } from "@conun/cli-kit/internal";
 import type { Address, EstimateOptions, JobSpec } from "@conun/sdk";
 import { ADDRESS, AMOUNT, COMPUTE, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
 import { sameSettings } from "@conun/sdk/node";

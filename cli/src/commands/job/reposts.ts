@@ -1,5 +1,6 @@
-import { duration } from "@conun/cli-kit";
-import type { MapOptions, Repost } from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import type { MapOptions } from "@conun/sdk";
+import type { Repost } from "@conun/sdk/internal";
 import type { Context } from "../../globals.ts";
 import { MARKET_WORDS } from "../../lab/words.ts";
 import { count } from "../../output/output.ts";

@@ -1,12 +1,13 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import type { Job, TaskInput } from "@conun/sdk";
+import type { Job } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { confidenceOf, featuresOf, sameName } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { ChunkPlan } from "@conun/sdk/storage";
-import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
+import { parseInputRegion, withoutCheckpoints } from "@conun/vm/internal";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

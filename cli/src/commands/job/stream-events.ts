@@ -2,8 +2,8 @@
 
 import type { TaskResult } from "@conun/sdk";
 import { threadHoursOf } from "@conun/sdk/internal";
+import type { StreamResult } from "@conun/sdk/internal/node";
 import { isLost } from "@conun/sdk/internal/node";
-import type { StreamResult } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
 import { toJson } from "../../output/output.ts";

@@ -3,7 +3,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { JobSpec, TaskResult } from "@conun/sdk";
 import { decodeExtension } from "@conun/sdk/protocol";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../globals.ts";
 import { announcedLayout } from "./results/layout.ts";
 import { writeStored } from "./results/stored-files.ts";

@@ -1,12 +1,13 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
-import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
+import { getJob, guaranteeOf, type Job, type JobId, type RunSummary, type TaskResult } from "@conun/sdk";
+import type { Repost } from "@conun/sdk/internal";
 import { checkpointNotice } from "@conun/sdk/internal/node";
 import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

@@ -1,4 +1,4 @@
-import { ask } from "@conun/cli-kit";
+import { ask } from "@conun/cli-kit/internal";
 import { ConunError } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
 

@@ -4,14 +4,16 @@ import {
   chooseFolder,
   findFolders,
   hasChain,
+  holdsEverything,
+  isSoleValidator,
   type Kind,
   kindOf,
   type MemberFolder,
   restoreBackup,
   restoreSnapshot,
+  STORAGE_FOLDER,
   saveArchive,
-} from "@conun/network-node";
-import { holdsEverything, isSoleValidator, STORAGE_FOLDER } from "@conun/network-node/internal";
+} from "@conun/network-node/internal";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { pathText } from "../../output/words.ts";

@@ -1,4 +1,4 @@
-import { confirm, hasTerminal } from "@conun/cli-kit";
+import { confirm, hasTerminal } from "@conun/cli-kit/internal";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 

@@ -1,6 +1,13 @@
-import { confirm, hasTerminal } from "@conun/cli-kit";
-import type { EngineName } from "@conun/network-node";
-import { checkEngines, ENGINES, type Engines, findEngines, installEngine, requireGo } from "@conun/network-node";
+import { confirm, hasTerminal } from "@conun/cli-kit/internal";
+import type { EngineName } from "@conun/network-node/internal";
+import {
+  checkEngines,
+  ENGINES,
+  type Engines,
+  findEngines,
+  installEngine,
+  requireGo,
+} from "@conun/network-node/internal";
 import type { Context } from "../../globals.ts";
 import { pairs } from "../../output/output.ts";
 

@@ -1,7 +1,8 @@
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { findFolders, type MemberFolder, openFolder } from "@conun/network-node";
-import { type ClientDeployment, sameAddress } from "@conun/sdk";
+import { findFolders, type MemberFolder, openFolder } from "@conun/network-node/internal";
+import { sameAddress } from "@conun/sdk";
+import type { ClientDeployment } from "@conun/sdk/internal";
 import { foldersFile } from "./known.ts";
 
 async function pathsIn(file: string): Promise<string[]> {

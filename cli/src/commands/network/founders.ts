@@ -1,5 +1,5 @@
-import { hasTerminal } from "@conun/cli-kit";
-import { checkFounders, PORTS_OF_A_MEMBER, type SettingsInput } from "@conun/network-node";
+import { hasTerminal } from "@conun/cli-kit/internal";
+import { checkFounders, PORTS_OF_A_MEMBER, type SettingsInput } from "@conun/network-node/internal";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { askUntilRight } from "./asking.ts";

@@ -1,8 +1,8 @@
-import { withClient } from "@conun/cli-kit";
-import { accountOf, connectMember } from "@conun/network-node";
+import { withClient } from "@conun/cli-kit/internal";
+import { accountOf, connectMember } from "@conun/network-node/internal";
 import { type Address, failure, getBalance, transfer } from "@conun/sdk";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { membersIn, membersQuestion } from "@conun/sdk/members";
-import type { NetworkDefinition } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

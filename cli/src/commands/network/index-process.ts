@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { setPriority } from "node:os";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { StartIndex } from "@conun/network-node";
+import type { StartIndex } from "@conun/network-node/internal";
 import { guard } from "../../local/guard.ts";
 
 /** It builds the subgraph first, and reads all history at each start: blocks and jobs come before that. */

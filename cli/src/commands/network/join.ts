@@ -1,5 +1,5 @@
-import { ask, hasTerminal } from "@conun/cli-kit";
-import { accountOf, announceNewcomer, learnNetwork, newcomerOf, writeNewcomer } from "@conun/network-node";
+import { ask, hasTerminal } from "@conun/cli-kit/internal";
+import { accountOf, announceNewcomer, learnNetwork, newcomerOf, writeNewcomer } from "@conun/network-node/internal";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

@@ -1,6 +1,6 @@
 // What this machine remembers of networks whose members it runs.
 import { join } from "node:path";
-import type { Member } from "@conun/network-node";
+import type { Member } from "@conun/network-node/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths, forgetAddress, loadNetwork, saveNetwork } from "@conun/sdk/node";
 

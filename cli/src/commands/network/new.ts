@@ -1,6 +1,6 @@
 import { randomInt } from "node:crypto";
-import { hasTerminal } from "@conun/cli-kit";
-import type { Grant } from "@conun/contracts/deploy";
+import { hasTerminal } from "@conun/cli-kit/internal";
+import type { Grant } from "@conun/contracts/internal/deploy";
 import {
   accountOf,
   checkChainId,
@@ -9,7 +9,7 @@ import {
   foundNetwork,
   type MemberFolder,
   urlOf,
-} from "@conun/network-node";
+} from "@conun/network-node/internal";
 import { address, con, describeError } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { roughCon } from "@conun/cli-kit";
-import type { Member } from "@conun/network-node";
+import { roughCon } from "@conun/cli-kit/internal";
+import type { Member } from "@conun/network-node/internal";
 import { type Address, createClient, describeError, transfer } from "@conun/sdk";
 import { computeHmac, HDNodeWallet, parseEther, toUtf8Bytes, Wallet } from "ethers";
 import type { Context } from "../../globals.ts";

@@ -1,6 +1,8 @@
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import {
   accountOf,
+  askOwnStatus,
+  awaitsAdmission,
   findFolders,
   isRestored,
   type Logger,
@@ -9,8 +11,7 @@ import {
   openFolder,
   startMember,
   urlOf,
-} from "@conun/network-node";
-import { askOwnStatus, awaitsAdmission } from "@conun/network-node/internal";
+} from "@conun/network-node/internal";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

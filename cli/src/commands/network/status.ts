@@ -5,9 +5,10 @@ import {
   type Surveyed,
   surveyFromEndpoints,
   surveyFromFolder,
-} from "@conun/network-node";
+} from "@conun/network-node/internal";
 import { exitCode } from "@conun/sdk";
-import { type Margin, marginOf } from "@conun/sdk/members";
+import type { Margin } from "@conun/sdk/internal";
+import { marginOf } from "@conun/sdk/members";
 import { networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { table } from "../../output/output.ts";

@@ -1,4 +1,4 @@
-import { type Actions, withHint } from "@conun/cli-kit";
+import { type Actions, withHint } from "@conun/cli-kit/internal";
 import { ConunError } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
 

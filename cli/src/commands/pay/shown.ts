@@ -1,6 +1,6 @@
 /** How amounts, orders and codes stand in a terminal. */
 
-import { qrText } from "@conun/cli-kit";
+import { qrText } from "@conun/cli-kit/internal";
 import { formatAmount, type Order, type PayToken, parseAmount } from "@conun/sdk/pay";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

@@ -1,4 +1,4 @@
-import type { GoneOutputs } from "@conun/sdk";
+import type { GoneOutputs } from "@conun/sdk/internal";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
 import { count } from "../../output/output.ts";

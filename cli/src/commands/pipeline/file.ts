@@ -1,5 +1,5 @@
 import { dirname, resolve } from "node:path";
-import { problemsOf, readToml } from "@conun/cli-kit";
+import { problemsOf, readToml } from "@conun/cli-kit/internal";
 import { ConunError, type LoadedProgram, type PipelineStep } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
 import { keyOf, refusalOf } from "@conun/sdk/internal/request";

@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { LoadedProgram, PipelineOptions } from "@conun/sdk";
 import { dataText } from "../../lab/plan.ts";
 import { MARKET_WORDS, type Words } from "../../lab/words.ts";

@@ -1,4 +1,5 @@
-import type { LongRunState, PipelineProgress, Progress } from "@conun/sdk";
+import type { Progress } from "@conun/sdk";
+import type { LongRunState, PipelineProgress } from "@conun/sdk/internal";
 import { MARKET_WORDS, type Words } from "../../lab/words.ts";
 import { type Counts, progressText, shareOf } from "../job/track/follow.ts";
 import { hasResult } from "../job/track/segments.ts";

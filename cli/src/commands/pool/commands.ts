@@ -1,4 +1,4 @@
-import type { Actions } from "@conun/cli-kit";
+import type { Actions } from "@conun/cli-kit/internal";
 import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { addresses, addressIn } from "../job/options.ts";

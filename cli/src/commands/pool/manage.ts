@@ -9,10 +9,10 @@ import {
   getAccount,
   getOwnerOf,
   offerPool,
-  type Pool,
   removePoolMember,
   sameAddress,
 } from "@conun/sdk";
+import type { Pool } from "@conun/sdk/internal";
 import { type DirectoryMachine, getDirectory, getNetworkPool } from "@conun/sdk/internal/pools";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

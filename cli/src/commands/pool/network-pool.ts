@@ -1,5 +1,5 @@
 // The network's own pool is managed by a validator, so its administrator changes it with the validator's key.
-import { accountOf, connectMember, decide, type OwnDeployment } from "@conun/network-node";
+import { accountOf, connectMember, decide, type OwnDeployment } from "@conun/network-node/internal";
 import { type Address, type Client, sameAddress } from "@conun/sdk";
 import type { DirectoryMachine } from "@conun/sdk/internal/pools";
 import { cliError } from "../../errors.ts";

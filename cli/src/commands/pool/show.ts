@@ -1,13 +1,6 @@
-import { duration } from "@conun/cli-kit";
-import {
-  type Address,
-  findPool,
-  getPoolMembers,
-  getPoolWorkers,
-  isPoolName,
-  listPools,
-  type PoolWorker,
-} from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import { type Address, findPool, getPoolMembers, getPoolWorkers, isPoolName, listPools } from "@conun/sdk";
+import type { PoolWorker } from "@conun/sdk/internal";
 import { getNetworkPool, type Liveness } from "@conun/sdk/internal/pools";
 import {
   describeMachineState,

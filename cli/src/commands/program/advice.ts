@@ -1,4 +1,5 @@
-import { type Missing, missingIn, SCIENCE } from "@conun/sdk/scripts";
+import type { Missing } from "@conun/sdk/internal/scripts";
+import { missingIn, SCIENCE } from "@conun/sdk/scripts";
 
 const NATIVE = "run a Python script in a pool with --native (native=True): see docs/guides/containers.md.";
 

@@ -1,4 +1,4 @@
-import type { Following } from "@conun/sdk/node";
+import type { Following } from "@conun/sdk/internal/node";
 import type { Context } from "../../globals.ts";
 import { type ProgressBar, progressBar } from "../../output/progress.ts";
 

@@ -1,4 +1,4 @@
-import { validate } from "@conun/vm";
+import { validate } from "@conun/vm/internal";
 import { cliError } from "../../errors.ts";
 import { writeNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";

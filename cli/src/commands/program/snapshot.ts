@@ -1,7 +1,8 @@
-import { type BuildSnapshotOptions, buildSnapshot } from "@conun/sdk/node";
+import type { BuildSnapshotOptions } from "@conun/sdk/internal/node";
+import { buildSnapshot } from "@conun/sdk/node";
 import { languageOf } from "@conun/sdk/scripts";
-import { VmError } from "@conun/vm";
-import { PreparationFailed } from "@conun/vm/pack";
+import { VmError } from "@conun/vm/internal";
+import { PreparationFailed } from "@conun/vm/internal/pack";
 import { cliError } from "../../errors.ts";
 import { writeNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";

@@ -1,5 +1,5 @@
 import { access } from "node:fs/promises";
-import { collect } from "@conun/cli-kit";
+import { collect } from "@conun/cli-kit/internal";
 import { ConunError, type NamedProgram } from "@conun/sdk";
 import { isRScript } from "@conun/sdk/internal/node";
 import { type BuildOptions, buildProgram } from "@conun/sdk/node";

@@ -1,7 +1,7 @@
 import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { PROVABLE_STEPS } from "@conun/sdk/protocol";
 import type { ProgramId } from "@conun/vm";
-import type { ExecutedTask, Pool } from "@conun/vm/pool";
+import type { ExecutedTask, Pool } from "@conun/vm/internal/pool";
 import type { Context } from "../../globals.ts";
 import { trapOf } from "../job/results/outcomes.ts";
 import { workOf } from "../vm/task.ts";

@@ -1,6 +1,7 @@
 import { deployLocal } from "@conun/contracts/deploy";
 import { type Client, ConunError, createClient, LOCAL_CHAIN_ID } from "@conun/sdk";
-import { developmentSigner, type NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
+import { developmentSigner } from "@conun/sdk/node";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { startChain } from "../../local/anvil.ts";

@@ -1,4 +1,4 @@
-import type { Actions } from "@conun/cli-kit";
+import type { Actions } from "@conun/cli-kit/internal";
 import { type Command, Option } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";

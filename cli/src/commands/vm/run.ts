@@ -1,4 +1,5 @@
-import { differences, outcomeOf, toHex, trapName } from "@conun/vm";
+import { differences, outcomeOf, toHex } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { pairs } from "../../output/output.ts";

@@ -1,4 +1,5 @@
-import type { Origin, TracedStep } from "@conun/vm";
+import type { TracedStep } from "@conun/vm";
+import type { Origin } from "@conun/vm/internal";
 import type { Columns } from "../../output/output.ts";
 
 /** What a `*` behind an offset means. */

@@ -1,4 +1,5 @@
-import { type Origin, proveStep, readStepProof, type StepProof, type TracedStep, toHex, traceStep } from "@conun/vm";
+import { proveStep, readStepProof, type StepProof, type TracedStep, toHex, traceStep } from "@conun/vm";
+import type { Origin } from "@conun/vm/internal";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { count, type Row } from "../../output/output.ts";

@@ -1,5 +1,6 @@
 import { type Client, getNextState, verifyStep } from "@conun/sdk";
-import { readStepProof, stepProofRoots, toBytes, toHex } from "@conun/vm";
+import { readStepProof, stepProofRoots, toHex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { cliError } from "../../errors.ts";
 import { readInput, readNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";

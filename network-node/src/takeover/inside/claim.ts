@@ -1,4 +1,4 @@
-import type { Lock } from "@conun/contracts/deploy";
+import type { Lock } from "@conun/contracts/internal/deploy";
 import type { Address } from "@conun/sdk";
 import type { Inside } from "../file.ts";
 import type { ProvenState } from "../proof/state.ts";

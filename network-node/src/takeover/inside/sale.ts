@@ -1,6 +1,6 @@
 // `TokenSale` and `VestingVault`, as their storage tells.
 
-import { timeText } from "@conun/cli-kit";
+import { timeText } from "@conun/cli-kit/internal";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { networkError } from "../../errors.ts";

@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { type Address, type Client, ConunError, createTokenClient, silenceOf } from "@conun/sdk";
 
 /** The old chain. */

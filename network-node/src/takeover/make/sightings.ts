@@ -1,6 +1,7 @@
 // Events only tell where to look: every amount comes from a proof.
 import "@conun/sdk/economy";
-import { conunTokenAbi, type Deployment, earlierDeployments, eventTopics } from "@conun/contracts";
+import { conunTokenAbi, type Deployment, eventTopics } from "@conun/contracts";
+import { earlierDeployments } from "@conun/contracts/internal";
 import { type Address, type Client, encodeJobSpec, eventsNamed, type Hex, type JobId, logRanges } from "@conun/sdk";
 import { addressIn } from "../proof/slots.ts";
 

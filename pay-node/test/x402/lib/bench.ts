@@ -1,6 +1,7 @@
 import { deepEqual, rejects } from "node:assert/strict";
-import { type Address, payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
-import { artifactOf, payCode } from "@conun/contracts/deploy";
+import { type Address, X402_ADDRESSES } from "@conun/contracts";
+import { payAddressesOf } from "@conun/contracts/internal";
+import { artifactOf, payCode } from "@conun/contracts/internal/deploy";
 import { getCreateAddress, Interface, id, toQuantity, Wallet, ZeroAddress, ZeroHash } from "ethers";
 import { At, type Chain, startChain } from "../../../../test/contracts/lib/chain.ts";
 import { type Channel, type Line, Papers, type Terms } from "../../../../test/lib/pay-papers.ts";

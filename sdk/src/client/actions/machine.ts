@@ -1,4 +1,5 @@
-import { type BytesLike, RESULT_KINDS, type ResultKind, toBytes, toHex } from "@conun/vm";
+import { type BytesLike, toHex } from "@conun/vm";
+import { RESULT_KINDS, type ResultKind, toBytes } from "@conun/vm/internal";
 import type { TaskLimits } from "../../protocol/market.ts";
 import type { Hex, ProgramId } from "../../protocol/primitives.ts";
 import type { TxReceipt } from "../../transactions/record.ts";

@@ -1,4 +1,5 @@
-import { toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { requireEvent } from "../../client/actions/event.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";

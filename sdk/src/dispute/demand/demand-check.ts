@@ -1,13 +1,5 @@
-import {
-  programWith,
-  RESULT_KINDS,
-  readProgramOpening,
-  rootOfChunk,
-  toBytes,
-  toHex,
-  verifyResult,
-  verifyTask,
-} from "@conun/vm";
+import { toHex, verifyResult, verifyTask } from "@conun/vm";
+import { programWith, RESULT_KINDS, readProgramOpening, rootOfChunk, toBytes } from "@conun/vm/internal";
 import type { LeafFields } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Hex } from "../../protocol/primitives.ts";

@@ -1,14 +1,5 @@
-import {
-  type ChunkTree,
-  type CodeChunk,
-  codeChunk,
-  type Image,
-  type RegionChunk,
-  type ResultLeaf,
-  type ResultTree,
-  regionChunk,
-  toHex,
-} from "@conun/vm";
+import { type Image, type ResultLeaf, type ResultTree, toHex } from "@conun/vm";
+import { type ChunkTree, type CodeChunk, codeChunk, type RegionChunk, regionChunk } from "@conun/vm/internal";
 import { AbiCoder, id, keccak256, randomBytes, toNumber } from "ethers";
 import {
   type AssignmentRef,

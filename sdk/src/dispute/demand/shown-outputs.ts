@@ -1,4 +1,4 @@
-import { chunkCount, concat } from "@conun/vm";
+import { chunkCount, concat } from "@conun/vm/internal";
 import type { AssignmentRef } from "../../protocol/dispute.ts";
 import type { DisputeEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";

@@ -1,4 +1,5 @@
-import { type Origin, type Origins, type TaskTrace, type TracedStep, toHex } from "@conun/vm";
+import { type Origins, type TracedStep, toHex } from "@conun/vm";
+import type { Origin, TaskTrace } from "@conun/vm/internal";
 import type { Hex } from "../../protocol/primitives.ts";
 import { type JobMaterial, requireProgram } from "../source.ts";
 

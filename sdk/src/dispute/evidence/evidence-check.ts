@@ -1,14 +1,5 @@
-import {
-  differences,
-  inputRoot,
-  MACHINE_VERSION,
-  outputRoot,
-  type TracedStep,
-  toBytes,
-  toHex,
-  verifyResult,
-  verifyTask,
-} from "@conun/vm";
+import { differences, inputRoot, outputRoot, type TracedStep, toHex, verifyResult, verifyTask } from "@conun/vm";
+import { MACHINE_VERSION, toBytes } from "@conun/vm/internal";
 import { decodeBase64 } from "ethers";
 import { failure } from "../../errors/failure.ts";
 import type { Hex, JobId } from "../../protocol/primitives.ts";

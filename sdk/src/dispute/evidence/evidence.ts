@@ -1,4 +1,5 @@
-import { MACHINE_VERSION, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { MACHINE_VERSION } from "@conun/vm/internal";
 import { encodeBase64 } from "ethers";
 import * as z from "zod/mini";
 import type { Client } from "../../client/client.ts";

@@ -1,4 +1,5 @@
-import { keccak, type ResultTree, resultLeafHash, TAGS, toHex } from "@conun/vm";
+import { type ResultTree, toHex } from "@conun/vm";
+import { keccak, resultLeafHash, TAGS } from "@conun/vm/internal";
 import type { LeafFields, PathNode } from "../../protocol/dispute.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import { leafFields } from "./opening.ts";

@@ -1,4 +1,5 @@
-import { concat, keccak, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat, keccak, toBytes } from "@conun/vm/internal";
 import type { Pick, Segment } from "../../protocol/dispute.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import { partsOf } from "./rounds.ts";

@@ -1,13 +1,5 @@
-import {
-  differences,
-  RESULT_KINDS,
-  type ResultKind,
-  type ResultLeaf,
-  type ResultTree,
-  type TraceEnd,
-  toBytes,
-  toHex,
-} from "@conun/vm";
+import { differences, type ResultLeaf, type ResultTree, toHex } from "@conun/vm";
+import { RESULT_KINDS, type ResultKind, type TraceEnd, toBytes } from "@conun/vm/internal";
 import type { LeafFields, Opening } from "../../protocol/dispute.ts";
 import { ZERO_HASH } from "../../protocol/primitives.ts";
 

@@ -1,4 +1,4 @@
-import { TRACE_STEPS } from "@conun/vm";
+import { TRACE_STEPS } from "@conun/vm/internal";
 import { ROUND_PARTS } from "../../protocol/dispute.ts";
 
 export { ROUND_PARTS };

@@ -1,4 +1,4 @@
-import { ContainerTrap, concat } from "@conun/vm";
+import { ContainerTrap, concat } from "@conun/vm/internal";
 import { archiveBytes } from "../../files/archive.ts";
 import { type Attachments, encodeAttachments } from "../../files/attachments.ts";
 import { STORED_OUTPUT_CODE } from "../../files/stored-output.ts";

@@ -1,4 +1,5 @@
-import { parseInputRegion, toHex, WASM_PAGE_BYTES } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { parseInputRegion, WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { type FileList, inputFilesOf } from "../../files/file-list.ts";
 import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";

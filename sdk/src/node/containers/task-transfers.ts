@@ -1,6 +1,6 @@
 // Moves a task's files between storage and this machine. The time is neither billed nor limited.
-import { type Hex, HostFailure, toBytes, toHex } from "@conun/vm";
-import { decodeName } from "@conun/vm/internal";
+import { type Hex, HostFailure, toHex } from "@conun/vm";
+import { decodeName, toBytes } from "@conun/vm/internal";
 import { encodeFileList, type FileList, filesOf } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { deriveKey } from "../../private/cipher.ts";

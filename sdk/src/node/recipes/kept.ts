@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { DiskCache } from "@conun/vm/pool";
+import type { DiskCache } from "@conun/vm/internal/pool";
 import { COMMON_FILES, versionOf } from "../compile/runtime.ts";
 import { conunPaths } from "../paths.ts";
 import type { Recipe } from "./recipe.ts";
@@ -10,7 +10,7 @@ const PROGRAMS = { ending: "wasm", mostBytes: 256 * 2 ** 20 };
 const DEFAULT_FILES = { ending: "data", mostBytes: 2 ** 30 };
 
 const cacheOf = async ({ ending, mostBytes }: typeof PROGRAMS): Promise<DiskCache> =>
-  new (await import("@conun/vm/pool")).DiskCache(join(conunPaths().cache, "programs"), ending, mostBytes);
+  new (await import("@conun/vm/internal/pool")).DiskCache(join(conunPaths().cache, "programs"), ending, mostBytes);
 
 /** What the build depends on: not what is said of the program. */
 function keyOf({ sources, compile: pattern, except, flags, cxxFlags, vectors, files }: Recipe): string {

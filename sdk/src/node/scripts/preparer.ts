@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
-import type { Preparer } from "@conun/vm/pack";
+import type { Preparer } from "@conun/vm/internal/pack";
 import type { Following } from "../packages/progress.ts";
 import { conunPaths } from "../paths.ts";
 
@@ -17,7 +17,7 @@ export function nodePreparer({ onNotice, signal }: Following = {}): Preparer {
   const { cache, pinnedCode } = conunPaths();
   return {
     async keep(key, make) {
-      const { DiskCache } = await import("@conun/vm/pool");
+      const { DiskCache } = await import("@conun/vm/internal/pool");
       return new DiskCache(join(cache, "snapshots"), "wasm", MOST_BYTES).keep(key, make);
     },
     async run(program, region, limits) {
@@ -27,7 +27,7 @@ export function nodePreparer({ onNotice, signal }: Following = {}): Preparer {
         await pool.start();
       } catch (error) {
         if (!(error instanceof HostFailure)) throw error;
-        return await (await import("@conun/vm/pack")).runHere(program, region, limits);
+        return await (await import("@conun/vm/internal/pack")).runHere(program, region, limits);
       }
       const options = { ...(signal && { signal }), onLongPin: onNotice };
       const { programId } = await pool.load(program, options);

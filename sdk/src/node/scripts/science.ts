@@ -1,6 +1,6 @@
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { MATPLOTLIB } from "@conun/vm/pack";
+import { MATPLOTLIB } from "@conun/vm/internal/pack";
 import { failure } from "../../errors/failure.ts";
 import { SCIENCE } from "../../scripts/engines.ts";
 import type { ScienceFiles } from "../../scripts/program.ts";
@@ -50,7 +50,7 @@ export async function scienceFiles(following: Following): Promise<ScienceFiles> 
     });
   };
   const archive = await read(LIBRARY, SCIENCE.library);
-  const { DiskCache } = await import("@conun/vm/pool");
+  const { DiskCache } = await import("@conun/vm/internal/pool");
   const inner = await new DiskCache(folder, "zip", INFLATED_BYTES).keep(
     SCIENCE.library,
     () => unzipSync(archive, { filter: ({ name }) => name === PICTURES })[PICTURES] as Uint8Array,

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
-import { type Snapshot, type SnapshotOptions, snapshotProgram } from "@conun/vm/pack";
+import { type Snapshot, type SnapshotOptions, snapshotProgram } from "@conun/vm/internal/pack";
 import { failure } from "../../errors/failure.ts";
 import { withData } from "../../scripts/files.ts";
 import type { Following } from "../packages/progress.ts";

@@ -1,5 +1,7 @@
 /** A list as it is stored: a head, and pages of rows (`docs/design/formats.md`). Its file has a line for each. */
-import { toBytes, toHex } from "@conun/vm";
+
+import { toHex } from "@conun/vm";
+import { toBytes } from "@conun/vm/internal";
 import { decodeBase64, encodeBase64 } from "ethers";
 import * as z from "zod/mini";
 import type { Hex } from "../../protocol/primitives.ts";

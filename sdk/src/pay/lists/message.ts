@@ -1,5 +1,5 @@
 /** Messages that only a row's receiver reads: X25519, HKDF-SHA-256 and ChaCha20-Poly1305. */
-import { concat, toBytes } from "@conun/vm";
+import { concat, toBytes } from "@conun/vm/internal";
 import { chacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { x25519 } from "@noble/curves/ed25519.js";
 import { hkdf } from "@noble/hashes/hkdf.js";

@@ -2,7 +2,7 @@
  * An address is no public key, and wallets decrypt nothing. So who wants messages hands out a pay code: its address, and a key
  * that its wallet makes again by a signature whenever it is needed.
  */
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { x25519 } from "@noble/curves/ed25519.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { hexToBytes } from "@noble/hashes/utils.js";

@@ -1,5 +1,5 @@
 /** The Merkle sum tree of a list, as `PayLists.sol` climbs it. */
-import { keccak } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import type { Address } from "../../protocol/primitives.ts";
 

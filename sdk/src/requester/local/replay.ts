@@ -1,4 +1,4 @@
-import { trapName } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import type { DisputeSource } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import { partsOf } from "../../files/attachments.ts";

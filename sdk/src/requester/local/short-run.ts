@@ -1,4 +1,5 @@
-import { HostFailure, type TaskResult, TrapReason, trapName } from "@conun/vm";
+import { HostFailure, type TaskResult, TrapReason } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 
 /** Steps that a task may hold this thread for before anybody is told: a second or two. */
 export const SHORT_STEPS = 2_000_000_000n;

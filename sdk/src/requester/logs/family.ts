@@ -1,4 +1,5 @@
-import { keccak, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { ConunError } from "../../errors/error.ts";
 import type { LogCipher } from "../../logs/chunk.ts";

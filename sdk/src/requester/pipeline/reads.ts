@@ -1,6 +1,6 @@
 /** Which part of other steps' outputs a task gets as its standard input. */
-import { concat } from "@conun/vm";
 import {
+  concat,
   encodeName,
   isInnerPath,
   isUtf8Name,

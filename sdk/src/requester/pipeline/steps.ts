@@ -1,4 +1,5 @@
-import { keccak, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { signing } from "../../client/write.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";

@@ -1,4 +1,5 @@
-import { chunkRoot, inputRegion, inputRoots, toHex } from "@conun/vm";
+import { inputRegion, inputRoots, toHex } from "@conun/vm";
+import { chunkRoot } from "@conun/vm/internal";
 import { decodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
 import { storageError } from "../../storage/errors.ts";
 import { joinedOutputs } from "../../storage/outputs/join.ts";

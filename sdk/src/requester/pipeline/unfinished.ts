@@ -1,5 +1,7 @@
 /** Tasks that a step's job left without a result because it was closed, and the retries that finish them. */
-import { keccak, toHex } from "@conun/vm";
+
+import { toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import { batchCount, batchOf } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";

@@ -1,4 +1,4 @@
-import { cpuStopwatch } from "@conun/vm";
+import { cpuStopwatch } from "@conun/vm/internal";
 
 /** Seconds that {@link sort} takes on an ordinary thread: one core of the server on which `ORDINARY_STEPS` was measured. */
 const ORDINARY_SECONDS = 0.0045;

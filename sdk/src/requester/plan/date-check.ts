@@ -1,6 +1,6 @@
 /** Chooses the tasks that run again with another wall clock, and refuses the job. See docs/reference/programs.md. */
-import { inputRegion, type PinnedProgram, type TaskResult, taskSeed } from "@conun/vm";
-import { DIFFERENCES, withClockStart, withMovableClock } from "@conun/vm/internal";
+import { inputRegion, type PinnedProgram, type TaskResult } from "@conun/vm";
+import { DIFFERENCES, taskSeed, withClockStart, withMovableClock } from "@conun/vm/internal";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max } from "../../protocol/amounts.ts";

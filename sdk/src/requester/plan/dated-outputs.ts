@@ -1,6 +1,6 @@
 /** Compares what one task gives under different wall clocks. */
 import type { TaskResult } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { arrayReader } from "./number-arrays.ts";
 
 /** The sandbox's own clock, one between, and the real one. */

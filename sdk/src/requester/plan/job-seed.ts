@@ -1,5 +1,7 @@
 /** Chooses the seed of a job that names none, so that unseeded jobs draw different samples. */
-import { keccak, toHex } from "@conun/vm";
+
+import { toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
 import { jobSeedOf } from "./inputs.ts";

@@ -1,4 +1,5 @@
-import { inputRegion, isSuspended, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { inputRegion, type TaskResult } from "@conun/vm";
+import { isSuspended, taskSeed, trapName } from "@conun/vm/internal";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min } from "../../protocol/amounts.ts";

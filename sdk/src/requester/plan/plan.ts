@@ -1,4 +1,4 @@
-import { QUICK_START_STEPS, WASM_PAGE_BYTES } from "@conun/vm";
+import { QUICK_START_STEPS, WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import { RESULT_OVERHEAD_BYTES } from "../../private/spec.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";

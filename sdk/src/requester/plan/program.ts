@@ -1,4 +1,5 @@
-import { type PinnedProgram, ProgramRefused } from "@conun/vm";
+import type { PinnedProgram } from "@conun/vm";
+import { ProgramRefused } from "@conun/vm/internal";
 import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";

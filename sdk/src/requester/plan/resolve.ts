@@ -1,4 +1,4 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Client } from "../../client/client.ts";
 import { networkPoolOf } from "../../extensions/client.ts";
 import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";

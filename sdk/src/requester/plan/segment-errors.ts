@@ -1,5 +1,5 @@
 /** Why a task that runs in segments has no result. */
-import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm/internal";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";

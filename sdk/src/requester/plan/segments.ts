@@ -8,7 +8,7 @@ import {
   resumable,
   SegmentExit,
   WASM_PAGE_BYTES,
-} from "@conun/vm";
+} from "@conun/vm/internal";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { pinsQuickly } from "../../pinning.ts";

@@ -1,4 +1,4 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { PoolWorker } from "../../pools/workers.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { ableWorkersOf, type Fitness, fitnessOf, type Needs } from "../plan/pool-workers.ts";

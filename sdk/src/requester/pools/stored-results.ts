@@ -1,6 +1,7 @@
 /** Results of container tasks whose output is stored as files. */
-import { concat, TrapReason, trapName } from "@conun/vm";
-import { encodeName, withOriginalNames, withSafeNames } from "@conun/vm/internal";
+
+import { TrapReason } from "@conun/vm";
+import { concat, encodeName, trapName, withOriginalNames, withSafeNames } from "@conun/vm/internal";
 import { mapAtOnce } from "../../concurrent.ts";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import type { Attachments } from "../../files/attachments.ts";

@@ -1,6 +1,6 @@
 /** The results of a job whose tasks run in segments. See docs/guides/long-tasks.md. */
 
-import { isSuspended, SegmentExit } from "@conun/vm";
+import { isSuspended, SegmentExit } from "@conun/vm/internal";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import { throughOutage } from "../../outages/retry.ts";

@@ -1,4 +1,4 @@
-import { isSuspended } from "@conun/vm";
+import { isSuspended } from "@conun/vm/internal";
 import { abortable } from "../../abort.ts";
 import { getChainParameters } from "../../client/actions/market/rules.ts";
 import { lab } from "../../extensions/requester.ts";

@@ -1,4 +1,4 @@
-import { isResumable, isSuspended } from "@conun/vm";
+import { isResumable, isSuspended } from "@conun/vm/internal";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { failure } from "../../errors/failure.ts";
 import { loadHere } from "../local/runtime.ts";

@@ -1,4 +1,5 @@
-import { CHECKPOINT_TRAILER_BYTES, isSuspended, MAX_CHECKPOINT_BYTES, type ResultLeaf, toHex } from "@conun/vm";
+import { type ResultLeaf, toHex } from "@conun/vm";
+import { CHECKPOINT_TRAILER_BYTES, isSuspended, MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { mapAtOnce } from "../../concurrent.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Storages } from "../../storage/storages.ts";

@@ -1,4 +1,5 @@
-import { concat, keccak, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat, keccak, toBytes } from "@conun/vm/internal";
 import { BaseWallet, computeAddress, SigningKey } from "ethers";
 import type { Client } from "../../client/client.ts";
 import { createClient } from "../../client/create.ts";

@@ -1,17 +1,7 @@
 // The proof that each task of a job has an input of the first job, or a checkpoint of an earlier one (docs/design/formats.md, section 15).
-import {
-  concat,
-  FormatError,
-  type Hex,
-  isSuspended,
-  linkRoots,
-  type ResultLeaf,
-  resultTree,
-  tasksRoot,
-  toBytes,
-  toHex,
-  verifyTask,
-} from "@conun/vm";
+
+import { type Hex, type ResultLeaf, resultTree, toHex, verifyTask } from "@conun/vm";
+import { concat, FormatError, isSuspended, linkRoots, tasksRoot, toBytes } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";

@@ -1,4 +1,5 @@
-import { concat, type Hex, linkRoots, tasksRoot, toBytes, toHex } from "@conun/vm";
+import { type Hex, toHex } from "@conun/vm";
+import { concat, linkRoots, tasksRoot, toBytes } from "@conun/vm/internal";
 import { getJob } from "../../client/actions/market/jobs.ts";
 import { signPermit } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";

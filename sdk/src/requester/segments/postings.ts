@@ -1,5 +1,5 @@
 // Draws the owners that confirm segments, and groups the segments that are due into jobs. Pure.
-import { concat, keccak } from "@conun/vm";
+import { concat, keccak } from "@conun/vm/internal";
 import { sum } from "../../protocol/amounts.ts";
 import { MAX_LISTED } from "../../storage/codec/manifest.ts";
 import type { SegmentRequest } from "./chain.ts";

@@ -1,7 +1,8 @@
 // What a requester states on the chain about a long run (docs/design/formats.md, section 15). It is stored as the requester's
 // CON allowance for an address that nobody controls, so it needs no contract of its own and only the requester can change it.
 
-import { concat, keccak, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat, keccak, toBytes } from "@conun/vm/internal";
 import { approve, getAllowance } from "../../client/actions/token.ts";
 import type { ReadOptions } from "../../client/read.ts";
 import { failure } from "../../errors/failure.ts";

@@ -1,6 +1,6 @@
 /** Hands out each result of a stream once, and compares those that came straight from a worker with the chain's. */
 
-import { trapName } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 import { sha256 } from "ethers";
 import type { Address } from "../../protocol/primitives.ts";
 import { readNames } from "../../status/names.ts";

@@ -1,4 +1,5 @@
-import { inputRegion, parseInputRegion } from "@conun/vm";
+import { inputRegion } from "@conun/vm";
+import { parseInputRegion } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";

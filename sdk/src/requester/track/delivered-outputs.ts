@@ -1,4 +1,5 @@
-import { concat, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { concat, toBytes } from "@conun/vm/internal";
 import { resultLeafOf } from "../../dispute/game/opening.ts";
 import { publishedOutputs } from "../../dispute/source.ts";
 import type { MarketEvent } from "../../protocol/events.ts";

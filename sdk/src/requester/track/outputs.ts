@@ -1,4 +1,4 @@
-import { MAX_CHECKPOINT_BYTES, trapName } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, trapName } from "@conun/vm/internal";
 import type { StoredFolder, StoredOutput } from "../../files/stored-output.ts";
 import { current } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";

@@ -1,4 +1,5 @@
-import { keccak, toBytes, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { keccak, toBytes } from "@conun/vm/internal";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 
 /** The salt of a job: from its idempotency key and its requester, or random without a key. */

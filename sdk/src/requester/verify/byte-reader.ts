@@ -1,4 +1,4 @@
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 
 /** Reads a stream in pieces of any length. */
 export class ByteReader {

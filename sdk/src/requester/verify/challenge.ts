@@ -1,4 +1,5 @@
-import { type ResultLeaf, treeDepth } from "@conun/vm";
+import type { ResultLeaf } from "@conun/vm";
+import { treeDepth } from "@conun/vm/internal";
 import { sleep } from "../../abort.ts";
 import { getAssignment } from "../../client/actions/market/batches.ts";
 import type { Client } from "../../client/client.ts";

@@ -1,6 +1,6 @@
 /** Compares results of any size in bounded memory. See docs/reference/verification.md, "How results are compared". */
-import { equalBytes } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
+import { equalBytes } from "@conun/vm/internal";
+import { splitOutput } from "@conun/vm/internal/pack";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { isLost, MAX_LOADED_BYTES } from "../../files/stored-output.ts";
 import type { TaskResult } from "../track/outputs.ts";

@@ -1,5 +1,5 @@
 /** Compares two contents that are in memory. See docs/reference/verification.md, "How results are compared". */
-import { equalBytes } from "@conun/vm";
+import { equalBytes } from "@conun/vm/internal";
 import { type FloatArray, readArrays } from "./arrays.ts";
 import { type ClockMask, KEEP_READINGS } from "./clock-readings.ts";
 import { type Column, columnOf, holdsVectors, type Numbers, scaleOf } from "./columns.ts";

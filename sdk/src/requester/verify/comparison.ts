@@ -1,5 +1,5 @@
 /** The options for comparing runs of a task, and the comparisons that read no output. */
-import { equalBytes } from "@conun/vm";
+import { equalBytes } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { arePatterns, PATTERNS_EXPECTED } from "./ignored-files.ts";

@@ -1,5 +1,5 @@
 /** Compares TensorBoard's event files, each of whose records begins with a reading of the clock. */
-import { equalBytes } from "@conun/vm";
+import { equalBytes } from "@conun/vm/internal";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { ClockMask } from "./clock-readings.ts";
 import { compareTexts } from "./compare.ts";

@@ -1,5 +1,5 @@
 /** Unpacks gzip files of untrusted origin. `DecompressionStream` refuses files with several members, such as BGZF. */
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { crc32 } from "../../files/archive.ts";
 import type { ByteReader } from "./byte-reader.ts";
 

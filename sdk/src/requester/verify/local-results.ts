@@ -1,4 +1,5 @@
-import { isResumable, type ResultLeaf, resultLeafHash, toHex } from "@conun/vm";
+import { type ResultLeaf, toHex } from "@conun/vm";
+import { isResumable, resultLeafHash } from "@conun/vm/internal";
 import { abortable } from "../../abort.ts";
 import { leafOf } from "../../dispute/recompute.ts";
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";

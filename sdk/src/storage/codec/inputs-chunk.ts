@@ -1,4 +1,4 @@
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { storageError } from "../errors.ts";
 
 const WORD = 4;

@@ -1,4 +1,5 @@
-import { type Hex, keccak, toBytes, toHex } from "@conun/vm";
+import { type Hex, toHex } from "@conun/vm";
+import { keccak, toBytes } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import { parseCid } from "../cid.ts";
 import { storageError } from "../errors.ts";

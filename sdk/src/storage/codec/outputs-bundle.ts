@@ -1,12 +1,5 @@
-import {
-  concat,
-  outputRoots,
-  RESULT_KINDS,
-  type ResultKind,
-  type ResultLeaf,
-  type ResultTree,
-  resultTree,
-} from "@conun/vm";
+import { outputRoots, type ResultLeaf, type ResultTree, resultTree } from "@conun/vm";
+import { concat, RESULT_KINDS, type ResultKind } from "@conun/vm/internal";
 import { storageError } from "../errors.ts";
 
 /** How one task ended, with what it wrote. */

@@ -1,4 +1,4 @@
-import { concat } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { sleep } from "../../abort.ts";
 import { backoffDelay } from "../../backoff.ts";
 import { accessHeaders } from "../../http/invitations.ts";

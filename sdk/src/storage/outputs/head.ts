@@ -1,4 +1,5 @@
-import { concat, type ResultLeaf } from "@conun/vm";
+import type { ResultLeaf } from "@conun/vm";
+import { concat } from "@conun/vm/internal";
 import { sleep } from "../../abort.ts";
 import { decodeBundleHeader, outputsBundleSize } from "../codec/outputs-bundle.ts";
 import { storageError } from "../errors.ts";

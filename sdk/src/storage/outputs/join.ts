@@ -1,5 +1,6 @@
-import { chunkRoot, concat, inputRegion, inputRoots, taskSeed } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
+import { inputRegion, inputRoots } from "@conun/vm";
+import { chunkRoot, concat, taskSeed } from "@conun/vm/internal";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { inputsChunkSize } from "../codec/inputs-chunk.ts";
 import { storageError } from "../errors.ts";
 import { MAX_CHUNK_BYTES, MAX_REGION_BYTES } from "../publish/chunk-plan.ts";

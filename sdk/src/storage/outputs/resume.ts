@@ -1,4 +1,5 @@
-import { checkpointPart, concat, MAX_CHECKPOINT_BYTES, resumePrefix, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { checkpointPart, concat, MAX_CHECKPOINT_BYTES, resumePrefix } from "@conun/vm/internal";
 import { LEAF_BYTES } from "../cid.ts";
 import { inputsChunkHeader } from "../codec/inputs-chunk.ts";
 import { StorageError, storageError } from "../errors.ts";

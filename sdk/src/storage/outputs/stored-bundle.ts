@@ -1,12 +1,5 @@
-import {
-  type Hex,
-  outputRootOfParts,
-  outputRoots,
-  RESULT_GROUP,
-  type ResultLeaf,
-  resultRootOfGroups,
-  toHex,
-} from "@conun/vm";
+import { type Hex, outputRoots, type ResultLeaf, toHex } from "@conun/vm";
+import { outputRootOfParts, RESULT_GROUP, resultRootOfGroups } from "@conun/vm/internal";
 import { LEAF_BYTES } from "../cid.ts";
 import {
   type BundleHeader,

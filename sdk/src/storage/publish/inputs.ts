@@ -1,4 +1,5 @@
-import { chunkRoot, type Hex, inputRoots, tasksRootOfChunks, toHex } from "@conun/vm";
+import { type Hex, inputRoots, toHex } from "@conun/vm";
+import { chunkRoot, tasksRootOfChunks } from "@conun/vm/internal";
 import { LEAF_BYTES } from "../cid.ts";
 import { inputsChunkSize } from "../codec/inputs-chunk.ts";
 import { encodeInputsIndex, type InputsIndex, packedRoots } from "../codec/manifest.ts";

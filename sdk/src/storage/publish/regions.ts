@@ -1,4 +1,5 @@
-import { INPUT_HEADER_BYTES, inputRegion, type TaskInput, taskSeed } from "@conun/vm";
+import { inputRegion, type TaskInput } from "@conun/vm";
+import { INPUT_HEADER_BYTES, taskSeed } from "@conun/vm/internal";
 
 /** A task, or how to have it when its turn comes. */
 export type PublishedTask = TaskInput | (() => Promise<TaskInput>);

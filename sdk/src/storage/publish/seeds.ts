@@ -1,4 +1,5 @@
-import { concat, type TaskInput, taskSeed, toHex } from "@conun/vm";
+import { type TaskInput, toHex } from "@conun/vm";
+import { concat, taskSeed } from "@conun/vm/internal";
 import { sha256 } from "ethers";
 import { isFilesArgument } from "../../files/file-list.ts";
 import type { Hex } from "../../protocol/primitives.ts";

@@ -1,13 +1,5 @@
-import {
-  chunkRoot,
-  type Hex,
-  inputRoots,
-  type TaskProof,
-  taskPath,
-  tasksRootOfChunks,
-  toBytes,
-  toHex,
-} from "@conun/vm";
+import { type Hex, inputRoots, type TaskProof, toHex } from "@conun/vm";
+import { chunkRoot, taskPath, tasksRootOfChunks, toBytes } from "@conun/vm/internal";
 import { abortable } from "../../abort.ts";
 import { decodeInputsChunk } from "../codec/inputs-chunk.ts";
 import { decodeInputsIndex, type InputsIndex, MAX_INDEX_BYTES, packedRoots } from "../codec/manifest.ts";

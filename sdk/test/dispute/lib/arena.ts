@@ -1,15 +1,5 @@
-import {
-  concat,
-  keccak,
-  type ResultLeaf,
-  type ResultTree,
-  resultTree,
-  TRACE_STEPS,
-  taskPath,
-  tasksRoot,
-  toHex,
-  treeDepth,
-} from "@conun/vm";
+import { type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
+import { concat, keccak, TRACE_STEPS, taskPath, tasksRoot, treeDepth } from "@conun/vm/internal";
 import { nextMoves } from "../../../src/dispute/game/next-moves.ts";
 import { leafFields } from "../../../src/dispute/game/opening.ts";
 import {

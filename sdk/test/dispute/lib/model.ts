@@ -1,4 +1,5 @@
-import { type ResultKind, toBytes, verifyResult, verifyTask } from "@conun/vm";
+import { verifyResult, verifyTask } from "@conun/vm";
+import { type ResultKind, toBytes } from "@conun/vm/internal";
 import { follow, NEW_TRAIL, type Trail } from "../../../src/dispute/game/follow.ts";
 import { midpointRoot, pickHolds } from "../../../src/dispute/game/midpoints.ts";
 import { partsOf, ROUNDS } from "../../../src/dispute/game/rounds.ts";

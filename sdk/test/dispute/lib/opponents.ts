@@ -1,4 +1,5 @@
-import { type TaskTrace, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import type { TaskTrace } from "@conun/vm/internal";
 import { signing } from "../../../src/client/write.ts";
 import { readTrail } from "../../../src/dispute/events.ts";
 import { NEW_TRAIL, type Trail } from "../../../src/dispute/game/follow.ts";

@@ -1,28 +1,23 @@
-import { parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/internal/deploy";
 import {
   assignmentId,
   commitment,
-  concat,
   type Image,
   initialOpening,
   inputRoot,
   lower,
-  parseInputRegion,
   pin,
   type ResultLeaf,
   type ResultTree,
   resultTree,
-  TaskTrace,
-  type TraceEnd,
-  taskPath,
-  tasksRoot,
   toHex,
-  treeDepth,
 } from "@conun/vm";
+import { concat, parseInputRegion, TaskTrace, type TraceEnd, taskPath, tasksRoot, treeDepth } from "@conun/vm/internal";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../../test/lib/deployed.ts";
 import { ANVIL_HARDFORK } from "../../../../test/lib/hardfork.ts";
+import type { ClientDeployment } from "../../../src/client/client.ts";
 import { DisputePlayer } from "../../../src/dispute/player/player.ts";
 import type { PlayerEvent, PlayerOptions } from "../../../src/dispute/player/player-types.ts";
 import type { DisputeSource, JobMaterial } from "../../../src/dispute/source.ts";
@@ -32,7 +27,6 @@ import {
   approve,
   authorise,
   type Client,
-  type ClientDeployment,
   type ClientOptions,
   claimAndCommit,
   con,
@@ -46,12 +40,12 @@ import {
   reveal,
   setMarketCap,
   stake,
-  type TaskLimits,
   toUnits,
   transfer,
   ZERO_HASH,
 } from "../../../src/index.ts";
 import type { AssignmentRef } from "../../../src/protocol/dispute.ts";
+import type { TaskLimits } from "../../../src/protocol/market.ts";
 import type { OutputsBundle } from "../../../src/storage/codec/outputs-bundle.ts";
 import { publishInputs } from "../../../src/storage/publish/inputs.ts";
 import { publishJobManifest, publishOutputs, publishProgram } from "../../../src/storage/publish/objects.ts";

@@ -1,4 +1,5 @@
-import { concat, keccak, type ResultLeaf, toBytes, toHex } from "@conun/vm";
+import { type ResultLeaf, toHex } from "@conun/vm";
+import { concat, keccak, toBytes } from "@conun/vm/internal";
 import { AbiCoder } from "ethers";
 import type { Hex } from "../../../src/protocol/primitives.ts";
 import { type JudgeMachine, Reverted } from "./model.ts";

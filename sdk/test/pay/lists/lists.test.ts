@@ -6,7 +6,6 @@ import { type Client, CON, createClient, type Hex, NOBODY } from "../../../src/i
 import {
   getPayCode,
   getPayToken,
-  type ListPayment,
   PayLists,
   type PayToken,
   parseListCode,
@@ -14,6 +13,7 @@ import {
   type SendListOptions,
   tokenContract,
 } from "../../../src/pay/index.ts";
+import type { ListPayment } from "../../../src/pay/lists/index.ts";
 
 type Account = Awaited<ReturnType<ListStage["account"]>>;
 

@@ -2,7 +2,8 @@ import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
 import { getAddress, Wallet } from "ethers";
 import { somebody } from "../../../../test/lib/pay-lists.ts";
 import type { Client, ConunError } from "../../../src/index.ts";
-import { getPayCode, type PayTableOptions, type RowProblem, readPayTable } from "../../../src/pay/index.ts";
+import { getPayCode, readPayTable } from "../../../src/pay/index.ts";
+import type { PayTableOptions, RowProblem } from "../../../src/pay/lists/index.ts";
 
 const token = { address: somebody("token"), name: "Play", symbol: "PLAY", decimals: 6, authorizes: false };
 const client = { deployment: { token: somebody("con") } } as Client;

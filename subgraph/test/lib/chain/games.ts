@@ -1,4 +1,5 @@
-import { type DisputeEvent, follow, getDemandStatus, getGameClock, NEW_TRAIL, trailEvent } from "@conun/sdk";
+import { follow, getDemandStatus, getGameClock, NEW_TRAIL, trailEvent } from "@conun/sdk";
+import type { DisputeEvent } from "@conun/sdk/internal";
 import { eventId, turnId } from "../ids.ts";
 import type { Row, Table } from "../tables.ts";
 import { constant, type Ledger, named } from "./ledger.ts";

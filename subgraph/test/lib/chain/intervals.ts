@@ -1,4 +1,4 @@
-import type { MarketEvent } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { decodeExtension } from "@conun/sdk/protocol";
 import type { Table } from "../tables.ts";
 import { type Ledger, named, sum } from "./ledger.ts";

@@ -1,6 +1,4 @@
 import {
-  type AssignmentState,
-  type BatchState,
   batchCount,
   fromUnits,
   getAssignment,
@@ -11,6 +9,7 @@ import {
   type JobState,
   NOBODY,
 } from "@conun/sdk";
+import type { AssignmentState, BatchState } from "@conun/sdk/internal";
 import { decodeExtension, keeperOf } from "@conun/sdk/protocol";
 import { batchId, numberId, pairId, slotId, turnId } from "../ids.ts";
 import type { Row, Table } from "../tables.ts";

@@ -1,13 +1,5 @@
-import {
-  type Client,
-  type DisputeEvent,
-  getDisputeEvents,
-  getMarketEvents,
-  getRegistryEvents,
-  type LogPlace,
-  type MarketEvent,
-  type RegistryEvent,
-} from "@conun/sdk";
+import { type Client, getDisputeEvents, getMarketEvents, getRegistryEvents } from "@conun/sdk";
+import type { DisputeEvent, LogPlace, MarketEvent, RegistryEvent } from "@conun/sdk/internal";
 import { Interface, type Log, type Result } from "ethers";
 import { ABIS, type ContractName } from "../flat.ts";
 

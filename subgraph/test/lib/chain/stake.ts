@@ -8,8 +8,8 @@ import {
   getMarketCap,
   getUnbonding,
   NOBODY,
-  type RegistryEvent,
 } from "@conun/sdk";
+import type { RegistryEvent } from "@conun/sdk/internal";
 import { eventId, numberId, pairId } from "../ids.ts";
 import type { Row, Table } from "../tables.ts";
 import { type Ledger, named, sum } from "./ledger.ts";

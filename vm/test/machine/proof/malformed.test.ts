@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { foldMemory, readStepProof, stepProofRoots, VmError } from "@conun/vm";
+import { readStepProof, stepProofRoots } from "@conun/vm";
+import { foldMemory, VmError } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { bytes, hex } from "../../lib/reference.ts";

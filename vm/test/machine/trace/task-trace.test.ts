@@ -1,15 +1,5 @@
-import {
-  FastMachine,
-  inputRegion,
-  keccak,
-  lower,
-  Machine,
-  outcomeOf,
-  pin,
-  proveStep,
-  TaskTrace,
-  toHex,
-} from "@conun/vm";
+import { FastMachine, inputRegion, lower, Machine, outcomeOf, pin, proveStep, toHex } from "@conun/vm";
+import { keccak, TaskTrace } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { readSmallKernel } from "../../../../bench/kernels/small.ts";

@@ -1,6 +1,6 @@
 // Which answers of public nodes are recomputed, and how long a batch waits for a node.
-import { mayHaveSegments } from "@conun/sdk";
-import { isSuspended } from "@conun/vm";
+import { mayHaveSegments } from "@conun/sdk/internal";
+import { isSuspended } from "@conun/vm/internal";
 import type { BatchWork, Run } from "../../runtime/computer.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
 import { checkedShare } from "../../strategy/trust.ts";

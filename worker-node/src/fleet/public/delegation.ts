@@ -1,9 +1,10 @@
 // Which work public nodes may have.
 
-import { type JobSpec, mayHaveSegments } from "@conun/sdk";
+import type { JobSpec } from "@conun/sdk";
+import { mayHaveSegments } from "@conun/sdk/internal";
 import { nodesIn } from "@conun/sdk/internal/pools";
 import { decodeExtension, firstSlots, isProvable, lastAttempt } from "@conun/sdk/protocol";
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Material } from "../../runtime/library.ts";
 import type { Delegation } from "../../services/work/delegation.ts";
 import type { JobView } from "../../strategy/view.ts";

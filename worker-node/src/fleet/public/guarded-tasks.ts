@@ -1,4 +1,4 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Config } from "../../config/schema.ts";
 import { rulesOf } from "../../idle/rules.ts";
 import type { SeatSays } from "../messages.ts";

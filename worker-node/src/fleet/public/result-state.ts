@@ -1,4 +1,5 @@
-import { type Address, type AssignmentState, currentAssignments, sameAddress } from "@conun/sdk";
+import { type Address, currentAssignments, sameAddress } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import type { BatchView } from "../../strategy/view.ts";
 import type { ExposedBatch } from "./exposure.ts";
 

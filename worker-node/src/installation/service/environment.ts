@@ -1,5 +1,5 @@
 import { isAbsolute, join, resolve } from "node:path";
-import { readToml, variableOf } from "@conun/cli-kit";
+import { readToml, variableOf } from "@conun/cli-kit/internal";
 import { conunPaths } from "@conun/sdk/node";
 import type { LoadedConfig } from "../../config/load.ts";
 import { CONFIG_KEYS } from "../../config/schema.ts";

@@ -1,4 +1,4 @@
-import { SYSTEM_VARIABLE } from "@conun/cli-kit";
+import { SYSTEM_VARIABLE } from "@conun/cli-kit/internal";
 import type { Words } from "../commands.ts";
 import { type Definition, GRACE_SECONDS, startArguments } from "./service.ts";
 

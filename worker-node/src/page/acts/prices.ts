@@ -1,5 +1,5 @@
 import { failure } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import type { NetworkDefinition } from "@conun/sdk/internal/node";
 import { type CommandContext, networkOf } from "../../commands/context.ts";
 import { initialise } from "../../commands/initialise.ts";
 import { askPrices, type PriceKind } from "../../commands/price-questions.ts";

@@ -1,4 +1,4 @@
-import { withClient } from "@conun/cli-kit";
+import { withClient } from "@conun/cli-kit/internal";
 import {
   type Address,
   type Client,

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { timeText } from "@conun/cli-kit";
+import { timeText } from "@conun/cli-kit/internal";
 import type { Hold } from "../../idle/rules.ts";
 import { replace } from "../../services/status/status-file.ts";
 

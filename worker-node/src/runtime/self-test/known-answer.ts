@@ -1,5 +1,5 @@
 import { inputRegion, type ProgramId } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/internal/pool";
 import type { Execute } from "../execute.ts";
 
 /** `program.wat` beside this file, compiled. */

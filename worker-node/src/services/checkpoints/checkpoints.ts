@@ -1,8 +1,8 @@
 import { describeError } from "@conun/sdk";
+import type { Executable, Execution } from "@conun/sdk/internal";
 import { abortable, steadyNow } from "@conun/sdk/internal";
 import { type CheckpointService, checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
 import { loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
-import type { Executable, Execution } from "@conun/sdk/runtimes";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";

@@ -4,9 +4,6 @@ import {
   answerDemand,
   closeDemand,
   contractEvents,
-  type Demand,
-  type DisputeEvent,
-  type DisputeSource,
   describeError,
   EventReader,
   getAssignment,
@@ -15,6 +12,7 @@ import {
   readContract,
   unlessDone,
 } from "@conun/sdk";
+import type { Demand, DisputeEvent, DisputeSource } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

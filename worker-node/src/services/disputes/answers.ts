@@ -1,17 +1,10 @@
 import { setImmediate as breathe } from "node:timers/promises";
-import {
-  type Answer,
-  answerCodeChunk,
-  answerInput,
-  answerOutput,
-  batchRange,
-  type Demand,
-  type DisputeSource,
-  type Hex,
-  type JobMaterial,
-} from "@conun/sdk";
-import { leavesOf, type OutputsBundle } from "@conun/sdk/storage";
-import { ChunkTree, type ResultLeaf, resultTree } from "@conun/vm";
+import { type Answer, answerCodeChunk, answerInput, answerOutput, batchRange, type Hex } from "@conun/sdk";
+import type { Demand, DisputeSource, JobMaterial } from "@conun/sdk/internal";
+import type { OutputsBundle } from "@conun/sdk/internal/storage";
+import { leavesOf } from "@conun/sdk/storage";
+import { type ResultLeaf, resultTree } from "@conun/vm";
+import { ChunkTree } from "@conun/vm/internal";
 import { Component } from "../../component.ts";
 import { remembered } from "../../remembered.ts";
 import { tracedTask } from "../../runtime/dispute-source.ts";

@@ -1,4 +1,5 @@
-import { type Address, type Client, formatCon, getBonds, getMoveGas, type MoveGas } from "@conun/sdk";
+import { type Address, type Client, formatCon, getBonds, getMoveGas } from "@conun/sdk";
+import type { MoveGas } from "@conun/sdk/internal";
 import { max, min, steadyNow } from "@conun/sdk/internal";
 import type { Config } from "../../config/schema.ts";
 import { challengeCost, challengesLeft, defenceCost, type Prices, workReserve } from "../../strategy/funds.ts";

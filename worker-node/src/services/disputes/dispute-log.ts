@@ -1,4 +1,5 @@
-import { describeError, formatCon, type PlayedGame, type PlayerEvent, type Rest } from "@conun/sdk";
+import { describeError, formatCon, type PlayedGame } from "@conun/sdk";
+import type { PlayerEvent, Rest } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 
 /** What a rest means to the operator; rests that are not named are nothing to worry about. */

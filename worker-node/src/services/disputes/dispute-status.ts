@@ -1,4 +1,4 @@
-import type { PlayedGame } from "@conun/sdk";
+import type { JobId, PlayedGame } from "@conun/sdk";
 import type { Balance } from "../../store/ledger.ts";
 import type { DisputeFunds } from "./dispute-budget.ts";
 
@@ -21,10 +21,18 @@ export interface DisputeStatus {
 
 export type SideStatus = Readonly<Record<keyof Balance, string>>;
 
-export type GameStatus = ReturnType<typeof gameStatus>;
+export interface GameStatus
+  extends Pick<PlayedGame, "id" | "side" | "rest">,
+    Pick<PlayedGame["clock"], "state" | "round"> {
+  readonly job: JobId;
+  readonly batch: string;
+  readonly slot: number;
+  readonly position: string;
+  readonly due: number;
+}
 
 /** @param now Unix seconds on chain. */
-export function gameStatus({ id, side, game, clock, rest }: PlayedGame, now: number) {
+export function gameStatus({ id, side, game, clock, rest }: PlayedGame, now: number): GameStatus {
   const { jobId: job, batch, slot, position } = game;
   const { state, round, movedAt, challengerLeft, defenderLeft } = clock;
   const isOurTurn = (state === "picking") === (side === "challenger");

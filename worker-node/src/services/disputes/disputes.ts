@@ -4,13 +4,12 @@ import {
   type AssignmentRef,
   con,
   DisputePlayer,
-  type DisputeSource,
   getGameParameters,
   getLongestQueue,
   type Hex,
-  type MarketEvent,
   type PlayedGame,
 } from "@conun/sdk";
+import type { DisputeSource, MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

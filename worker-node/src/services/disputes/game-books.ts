@@ -1,5 +1,6 @@
-import { type Address, describeError, type PlayedGame, type PlayerEvent } from "@conun/sdk";
+import { type Address, describeError, type PlayedGame } from "@conun/sdk";
 import { endedGame } from "@conun/sdk/dispute";
+import type { PlayerEvent } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import type { BookedGame } from "../../store/ledger.ts";
 import type { Shared } from "../service.ts";

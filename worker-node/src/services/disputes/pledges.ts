@@ -5,9 +5,9 @@ import {
   getRestingRewards,
   type Hex,
   type JobId,
-  type MarketEvent,
   pledgeRoot,
 } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Rewards } from "./rewards.ts";

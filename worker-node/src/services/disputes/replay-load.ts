@@ -1,7 +1,7 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Address } from "@conun/sdk";
 import { isProvable, lastAttempt } from "@conun/sdk/protocol";
-import { loweringSeconds } from "@conun/vm/pool";
+import { loweringSeconds } from "@conun/vm/internal/pool";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";

@@ -7,9 +7,9 @@ import {
   fromUnits,
   type Hex,
   isContractError,
-  type RestingReward,
   sameAddress,
 } from "@conun/sdk";
+import type { RestingReward } from "@conun/sdk/internal";
 import { sleep, steadyNow } from "@conun/sdk/internal";
 import type { TransactionReceipt } from "ethers";
 import { Component } from "../../component.ts";

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Address, type ChainParameters, deliver, describeError, type Hex, sameAddress } from "@conun/sdk";
+import { type Address, deliver, describeError, type Hex, sameAddress } from "@conun/sdk";
+import type { ChainParameters } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
+import type { Receipt } from "@conun/sdk/internal/storage";
 import { keeperOf, lastAttempt } from "@conun/sdk/protocol";
-import { type Receipt, StorageError } from "@conun/sdk/storage";
+import { StorageError } from "@conun/sdk/storage";
 import { Component } from "../../component.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { Keeping } from "../../strategy/duty.ts";

@@ -1,4 +1,5 @@
-import type { AssignmentState, Hex } from "@conun/sdk";
+import type { Hex } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { isBatchOver } from "@conun/sdk/internal";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

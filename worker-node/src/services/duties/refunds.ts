@@ -7,11 +7,11 @@ import {
   getRefundable,
   type Hex,
   type JobId,
-  type MarketEvent,
   refund,
   sameAddress,
   wasPrepaid,
 } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { isHeld } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

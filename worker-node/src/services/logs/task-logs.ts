@@ -1,7 +1,7 @@
 import { describeError } from "@conun/sdk";
+import type { Executable } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
-import type { Executable } from "@conun/sdk/runtimes";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";

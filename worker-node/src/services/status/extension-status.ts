@@ -1,5 +1,5 @@
 // The parts of the status file that containers, fleets and phones fill in.
-import type { ContainerCapacity } from "@conun/sdk";
+import type { ContainerCapacity } from "@conun/sdk/internal";
 
 /** Whether containers run, for `status`. */
 export type ContainerStatus =

@@ -1,4 +1,4 @@
-import { count, roughAmount, timeText } from "@conun/cli-kit";
+import { count, roughAmount, timeText } from "@conun/cli-kit/internal";
 import type { WorkerStatus } from "./worker-status.ts";
 
 /** Something that is lost unless the worker acts. */

@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";

@@ -1,4 +1,4 @@
-import { count, moneyText, roughly, toNumber } from "@conun/cli-kit";
+import { count, moneyText, roughly, toNumber } from "@conun/cli-kit/internal";
 import type { Hex } from "@conun/sdk";
 import { type CostBasis, costOf, type Reckoning } from "../../strategy/reckoning.ts";
 

@@ -1,4 +1,5 @@
-import { type AssignmentState, formatCon, fromUnits, type Hex, type MarketEvent, NOBODY } from "@conun/sdk";
+import { formatCon, fromUnits, type Hex, NOBODY } from "@conun/sdk";
+import type { AssignmentState, MarketEvent } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { Pledges } from "../disputes/pledges.ts";

@@ -1,4 +1,5 @@
-import { describeError, fromUnits, getHandBackAllowance, type MarketEvent, type Terms } from "@conun/sdk";
+import { describeError, fromUnits, getHandBackAllowance } from "@conun/sdk";
+import type { MarketEvent, Terms } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { handBackCost, type OpenClaim, STOP_SECONDS } from "../../strategy/hand-back.ts";

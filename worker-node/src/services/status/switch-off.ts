@@ -1,4 +1,4 @@
-import { count, roughAmount, timeText } from "@conun/cli-kit";
+import { count, roughAmount, timeText } from "@conun/cli-kit/internal";
 import { atRisk, leftOpen } from "./left-open.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 

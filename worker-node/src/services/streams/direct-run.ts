@@ -1,6 +1,6 @@
+import type { Executable, Executed, Execution } from "@conun/sdk/internal";
 import { abortable, steadyNow } from "@conun/sdk/internal";
 import type { CheckpointStore, LocalCheckpoint } from "@conun/sdk/internal/pools";
-import type { Executable, Executed, Execution } from "@conun/sdk/runtimes";
 import type { Computed, Computes } from "../../runtime/computer.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
 import type { Needs } from "../../strategy/resources.ts";

@@ -1,6 +1,6 @@
 import { steadyNow } from "@conun/sdk/internal";
 import { channelOf } from "@conun/sdk/internal/pools";
-import { isResumable } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
 import type { Soundness } from "../../runtime/self-test/soundness.ts";

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { describeError, type Hex, type MarketEvent, mayHaveSegments } from "@conun/sdk";
+import { describeError, type Hex } from "@conun/sdk";
+import { type MarketEvent, mayHaveSegments } from "@conun/sdk/internal";
 import { readCheckedResults } from "@conun/sdk/internal/node";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";

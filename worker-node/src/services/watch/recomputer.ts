@@ -1,7 +1,8 @@
 import { batchRange, describeError, type Hex } from "@conun/sdk";
 import { min, totalSteps } from "@conun/sdk/internal";
 import { leavesOf } from "@conun/sdk/storage";
-import { differences, isResumable, type ResultLeaf } from "@conun/vm";
+import { differences, type ResultLeaf } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
 import { type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId, type MarketEvent } from "@conun/sdk";
+import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";

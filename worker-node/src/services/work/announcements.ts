@@ -1,5 +1,5 @@
-import { batchCount, describeError, type MarketEvent, mayHaveSegments } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { batchCount, describeError } from "@conun/sdk";
+import { type MarketEvent, mayHaveSegments, steadyNow } from "@conun/sdk/internal";
 import {
   ANNOUNCEMENT_LIMITS,
   announceSegments,
@@ -8,7 +8,7 @@ import {
   type Runners,
 } from "@conun/sdk/internal/pools";
 import { backupDelayOf, firstSlots } from "@conun/sdk/protocol";
-import { isResumable } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
 import { Component } from "../../component.ts";
 import { overdueAfter } from "../../strategy/backups.ts";
 import { type SegmentWait, SegmentWaits } from "../../strategy/segment-waits.ts";

@@ -1,4 +1,5 @@
-import { type AssignmentState, describeError, type Hex } from "@conun/sdk";
+import { describeError, type Hex } from "@conun/sdk";
+import type { AssignmentState } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

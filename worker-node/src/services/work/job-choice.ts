@@ -1,7 +1,8 @@
-import { count } from "@conun/cli-kit";
+import { count } from "@conun/cli-kit/internal";
 import type { JobSpec } from "@conun/sdk";
+import type { Resources } from "@conun/sdk/internal";
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
-import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
+import type { ProgramTraits } from "@conun/sdk/runtimes";
 import { Component } from "../../component.ts";
 import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";

@@ -1,4 +1,5 @@
-import type { Address, MarketEvent } from "@conun/sdk";
+import type { Address } from "@conun/sdk";
+import type { MarketEvent } from "@conun/sdk/internal";
 import { RecentValues } from "@conun/sdk/internal";
 import { isAuditSlot, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";

@@ -1,7 +1,7 @@
 import { describeError } from "@conun/sdk";
+import type { Execution } from "@conun/sdk/internal";
 import { sleep } from "@conun/sdk/internal";
 import { uploadOutputs } from "@conun/sdk/internal/node";
-import type { Execution } from "@conun/sdk/runtimes";
 import type { Task } from "../../runtime/execute.ts";
 import { outputsKeptUntil } from "../../strategy/output-retention.ts";
 import type { Shared } from "../service.ts";

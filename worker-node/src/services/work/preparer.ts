@@ -1,18 +1,9 @@
 import type { JobSpec } from "@conun/sdk";
-import {
-  batchCount,
-  batchRange,
-  describeError,
-  getJob,
-  getWorstCase,
-  type Hex,
-  type JobId,
-  mayHaveSegments,
-} from "@conun/sdk";
-import { steadyNow, totalSteps } from "@conun/sdk/internal";
+import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
+import type { LoadOptions } from "@conun/sdk/internal";
+import { mayHaveSegments, steadyNow, totalSteps } from "@conun/sdk/internal";
 import { keeperOf, lotteryBlocksOf, ORDINARY_STEPS } from "@conun/sdk/protocol";
-import type { LoadOptions } from "@conun/sdk/runtimes";
-import { isResumable } from "@conun/vm";
+import { isResumable } from "@conun/vm/internal";
 import PQueue from "p-queue";
 import { Newcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";

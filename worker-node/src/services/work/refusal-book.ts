@@ -1,4 +1,4 @@
-import { count } from "@conun/cli-kit";
+import { count } from "@conun/cli-kit/internal";
 import type { Hex } from "@conun/sdk";
 import { coverOf, type Reckoning } from "../../strategy/reckoning.ts";
 import { REFUSALS, type Refusal, type RefusalReason } from "../../strategy/refusal.ts";

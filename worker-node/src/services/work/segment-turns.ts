@@ -1,5 +1,4 @@
-import { mayHaveSegments } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { mayHaveSegments, steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { overdueAfter } from "../../strategy/backups.ts";
 import { pickBatches, type Search } from "../../strategy/pick.ts";

@@ -1,4 +1,5 @@
-import { isSuspended, leastSegmentSteps, TrapReason } from "@conun/vm";
+import { TrapReason } from "@conun/vm";
+import { isSuspended, leastSegmentSteps } from "@conun/vm/internal";
 import type { Outcome } from "../../runtime/execute.ts";
 
 /** How a resumable program ran on this machine. */

@@ -1,4 +1,4 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { SeatSays } from "../../../../../worker-node/src/fleet/messages.ts";
 import { type CoordinatorMessage, WIRE_LIMITS } from "../../../../../worker-node/src/fleet/public/protocol.ts";
 import type { Computed, Computer } from "../../../compute/computer.ts";

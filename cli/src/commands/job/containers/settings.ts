@@ -2,7 +2,7 @@
 
 import { realpath } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { parseToml } from "@conun/cli-kit";
+import { parseToml } from "@conun/cli-kit/internal";
 import { isInside } from "@conun/sdk/internal/node";
 import {
   type Features,

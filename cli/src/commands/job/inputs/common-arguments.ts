@@ -1,5 +1,6 @@
 import { basename } from "node:path";
-import type { TaskInput, TaskInputs } from "@conun/sdk";
+import type { TaskInputs } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import type { FileTask } from "@conun/sdk/internal/node";
 
 export const taskOf = (input: TaskInput): FileTask =>

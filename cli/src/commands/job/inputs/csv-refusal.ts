@@ -1,4 +1,5 @@
-import { TableError, type TableProblem } from "@conun/sdk/tables";
+import type { TableProblem } from "@conun/sdk/internal";
+import { TableError } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { count } from "../../../output/output.ts";
 import { excerpt } from "./reading.ts";

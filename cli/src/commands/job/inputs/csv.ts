@@ -1,13 +1,5 @@
-import {
-  type RowForm,
-  rowText,
-  rowWriter,
-  type SummaryLines,
-  type TableHead,
-  tableHead,
-  tableRecords,
-  type WrittenRecord,
-} from "@conun/sdk/tables";
+import type { RowForm, SummaryLines, TableHead, WrittenRecord } from "@conun/sdk/internal";
+import { rowText, rowWriter, tableHead, tableRecords } from "@conun/sdk/tables";
 import { refuseTable } from "./csv-refusal.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 

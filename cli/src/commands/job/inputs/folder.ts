@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { LazyBytes } from "@conun/sdk";
+import type { LazyBytes } from "@conun/sdk/internal";
 import type { FileTask } from "@conun/sdk/internal/node";
 import { MAX_REGION_BYTES } from "@conun/sdk/storage";
 import { placeOf, unreadable } from "./place.ts";

@@ -1,9 +1,9 @@
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
-import type { TaskInput, TaskInputs } from "@conun/sdk";
+import type { TaskInputs } from "@conun/sdk";
+import type { RowForm, TaskInput } from "@conun/sdk/internal";
 import { requireNoSecretFiles, requireNoSecretInput, Selection, type UploadOptions } from "@conun/sdk/internal/node";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
-import type { RowForm } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import type { UploadFlags } from "../../program/upload-options.ts";

@@ -1,5 +1,5 @@
 import { basename, resolve } from "node:path";
-import type { TaskInput } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import type { FileTask } from "@conun/sdk/internal/node";
 import { jsonMembers } from "@conun/sdk/tables";
 import { z } from "zod";

@@ -1,4 +1,4 @@
-import type { TaskInput } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { wordsOf } from "../../../output/words.ts";
 
 /** A text that inputs are made of. */

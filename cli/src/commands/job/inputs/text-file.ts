@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { writeFailure } from "@conun/cli-kit";
+import { writeFailure } from "@conun/cli-kit/internal";
 import { writing } from "../../../files.ts";
 import { placeOf, unreadable } from "./place.ts";
 

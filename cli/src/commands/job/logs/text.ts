@@ -1,4 +1,4 @@
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { LogEntry } from "@conun/sdk";
 import type { Names } from "@conun/sdk/internal/status";
 import { mibText } from "../../../output/output.ts";

@@ -4,12 +4,11 @@ import {
   type EstimateOptions,
   guaranteeOf,
   type LoadedProgram,
-  type Measurement,
-  type MeasuringProgress,
   type PreparedJob,
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
+import type { Measurement, MeasuringProgress } from "@conun/sdk/internal";
 import { isLocalConfidence, plannedConfidence } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";

@@ -6,16 +6,9 @@ import {
   describeStanding,
   roughAmount,
   roughCon,
-} from "@conun/cli-kit";
-import {
-  type Client,
-  type Estimate,
-  expectedWindow,
-  type JobSpec,
-  NOBODY,
-  type PastPrices,
-  type Provenance,
-} from "@conun/sdk";
+} from "@conun/cli-kit/internal";
+import { type Client, type Estimate, expectedWindow, type JobSpec, NOBODY } from "@conun/sdk";
+import type { PastPrices, Provenance } from "@conun/sdk/internal";
 import { readNames } from "@conun/sdk/internal/status";
 import { firstSlots, ORDINARY_STEPS, speedOfPrice } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";

@@ -1,6 +1,6 @@
 /** A job that measuring has computed as a whole: nobody has to post it for its results. */
 import { randomBytes } from "node:crypto";
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Estimate } from "@conun/sdk";
 import { totalSteps } from "@conun/sdk/internal";
 import { type Computed, type Outcome, trapOf } from "../results/outcomes.ts";

@@ -1,4 +1,4 @@
-import { coinName, duration, roughAmount } from "@conun/cli-kit";
+import { coinName, duration, roughAmount } from "@conun/cli-kit/internal";
 import { type Estimate, expectedWindow, isPrivate } from "@conun/sdk";
 import { isConfirmable, max } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";

@@ -1,4 +1,4 @@
-import type { MeasuringProgress } from "@conun/sdk";
+import type { MeasuringProgress } from "@conun/sdk/internal";
 import type { Context } from "../../../globals.ts";
 import { progressBar } from "../../../output/progress.ts";
 

@@ -1,7 +1,8 @@
-import { duration } from "@conun/cli-kit";
-import { batchCount, type Estimate, expectedWindow, type Measurement, NOBODY } from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import { batchCount, type Estimate, expectedWindow, NOBODY } from "@conun/sdk";
+import type { Measurement, Rates } from "@conun/sdk/internal";
 import { checksFor, extraAuditShare, mayBuyChecks } from "@conun/sdk/internal/request";
-import { pricePerHour, type Rates } from "@conun/sdk/protocol";
+import { pricePerHour } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";

@@ -1,11 +1,12 @@
 import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
+import type { Rates } from "@conun/sdk/internal";
 import { CHECKED_SHARE, threadHoursText } from "@conun/sdk/internal";
 import { describeTimeLimit, OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
-import { decodeExtension, type Rates } from "@conun/sdk/protocol";
-import { WASM_PAGE_BYTES } from "@conun/vm";
+import { decodeExtension } from "@conun/sdk/protocol";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, mibText, pairs, type Row } from "../../../output/output.ts";
 import { verificationText } from "../results/guarantee.ts";

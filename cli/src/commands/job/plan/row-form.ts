@@ -1,7 +1,8 @@
 /** Finds the form in which a program reads the rows of a table. */
-import { ConunError, type LoadedProgram, type TaskInput } from "@conun/sdk";
+import { ConunError, type LoadedProgram } from "@conun/sdk";
+import type { RowForm, RowTrial, TaskInput } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
-import { type RowForm, type RowTrial, tryRowForms } from "@conun/sdk/tables";
+import { tryRowForms } from "@conun/sdk/tables";
 import type { Context } from "../../../globals.ts";
 import { doing } from "../../../output/activity.ts";
 import { taskOf } from "../inputs/common-arguments.ts";

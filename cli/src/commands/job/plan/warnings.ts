@@ -1,9 +1,10 @@
-import { duration } from "@conun/cli-kit";
-import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import type { Client, ConunError, JobSpec } from "@conun/sdk";
+import type { Measurement } from "@conun/sdk/internal";
 import { missingIn } from "@conun/sdk/scripts";
 import { DIFFERENCES, differenceKind, differenceText } from "@conun/vm/internal";
-import type { RefusalReason } from "@conun/worker-node";
-import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
+import type { RefusalReason } from "@conun/worker-node/internal";
+import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/internal/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";

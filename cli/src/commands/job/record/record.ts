@@ -3,7 +3,7 @@
 import { mkdir, readFile, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { RunRecord, RunStore } from "@conun/sdk";
+import type { RunRecord, RunStore } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
 import { z } from "zod";

@@ -1,5 +1,5 @@
 /** A job that runs only the changed inputs numbers its tasks from 0, but users know them by their place among all inputs. */
-import type { Measurement } from "@conun/sdk";
+import type { Measurement } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import { excerpt, listed } from "../inputs/reading.ts";
 import type { JobRecord } from "./record.ts";

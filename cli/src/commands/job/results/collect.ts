@@ -1,17 +1,16 @@
 import { resolve } from "node:path";
-import { Farewell, withHint } from "@conun/cli-kit";
+import { Farewell, withHint } from "@conun/cli-kit/internal";
 import {
-  type ClientDeployment,
   ConunError,
   describeError,
   exitCode,
   type Job,
   LOCAL_CHAIN_ID,
-  type RetryPolicy,
   type RunSummary,
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
+import type { ClientDeployment, RetryPolicy } from "@conun/sdk/internal";
 import { LeftCheckpoints } from "@conun/sdk/internal/node";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";

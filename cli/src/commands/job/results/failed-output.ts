@@ -4,7 +4,7 @@ import { rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { StoredFile } from "@conun/sdk/internal/node";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import type { FailedOutput, ResultFiles } from "../record/folder-state.ts";
 import type { Keep } from "./earlier.ts";
 import { layoutOf } from "./layout.ts";

@@ -1,6 +1,6 @@
 import type { TaskResult } from "@conun/sdk";
 import { hasStoredOutput, UNDELIVERED } from "@conun/sdk/internal/node";
-import { trapName } from "@conun/vm";
+import { trapName } from "@conun/vm/internal";
 
 const [MISSING, HALTED, TRAPPED] = [0, 1, 2];
 

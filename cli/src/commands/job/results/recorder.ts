@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { TaskResult } from "@conun/sdk";
 import { rawPath, type StoredFile, UNDELIVERED } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import {
   applyChange,
   type Entry,

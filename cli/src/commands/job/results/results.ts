@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { access, constants, readdir } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
-import { writeFailure } from "@conun/cli-kit";
+import { writeFailure } from "@conun/cli-kit/internal";
 import { describeError, type TaskResult } from "@conun/sdk";
+import type { Following } from "@conun/sdk/internal/node";
 import { rawPath, UNDELIVERED } from "@conun/sdk/internal/node";
-import type { Following } from "@conun/sdk/node";
 import { decodeName, encodeName } from "@conun/vm/internal";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { cliError } from "../../../errors.ts";
 import { makeFolder, writeNew, writing } from "../../../files.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";

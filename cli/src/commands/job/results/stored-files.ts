@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { lstat, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import type { Following } from "@conun/sdk/internal/node";
 import {
   describeFile,
   downloadFile,
@@ -13,7 +14,6 @@ import {
   type StoredFile,
   type StoredFolder,
 } from "@conun/sdk/internal/node";
-import type { Following } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { makeFolder, writing } from "../../../files.ts";

@@ -1,4 +1,4 @@
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Job, NOBODY, type RunSummary } from "@conun/sdk";
 import { MARKET_WORDS } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";

@@ -1,8 +1,7 @@
 import { readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
-import { FormatError } from "@conun/vm";
-import { printableName } from "@conun/vm/internal";
+import { FormatError, printableName } from "@conun/vm/internal";
 import { taskFiles } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { makeFolder, writeNamed, writing } from "../../../files.ts";

@@ -2,7 +2,7 @@
 import { appendFile, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { StoredFile } from "@conun/sdk/internal/node";
-import { splitOutput } from "@conun/vm/pack";
+import { splitOutput } from "@conun/vm/internal/pack";
 import { makeFolder, writing } from "../../../files.ts";
 import { layoutOf } from "./layout.ts";
 import { RECORD_FOLDER } from "./names.ts";

@@ -1,7 +1,8 @@
 /** What makes two programs, or two tasks, the same work. */
 
 import { createHash } from "node:crypto";
-import type { LoadedProgram, TaskInput } from "@conun/sdk";
+import type { LoadedProgram } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { toTask } from "@conun/sdk/internal/request";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { deriveSeed } from "@conun/sdk/storage";

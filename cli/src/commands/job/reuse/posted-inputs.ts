@@ -1,6 +1,6 @@
 /** The selected tasks of a map, as the inputs of a job. */
 
-import type { TaskInput } from "@conun/sdk";
+import type { TaskInput } from "@conun/sdk/internal";
 import { ChunkPlan, deriveSeed } from "@conun/sdk/storage";
 import type { Hex } from "@conun/vm";
 import { cliError } from "../../../errors.ts";

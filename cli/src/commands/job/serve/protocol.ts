@@ -1,5 +1,5 @@
 /** The lines of JSON that `conun job serve` reads and writes. */
-import { everyCommand, quietUsage, usageText } from "@conun/cli-kit";
+import { everyCommand, quietUsage, usageText } from "@conun/cli-kit/internal";
 import { type Command, CommanderError } from "commander";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";

@@ -1,5 +1,5 @@
 import { createInterface } from "node:readline";
-import { untilAborted } from "@conun/cli-kit";
+import { untilAborted } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import type { Command } from "commander";
 import { connect } from "../../../connect.ts";

@@ -1,4 +1,5 @@
-import { type CheckProgress, LOCAL_CHAIN_ID, type RunEvent } from "@conun/sdk";
+import { LOCAL_CHAIN_ID } from "@conun/sdk";
+import type { CheckProgress, RunEvent } from "@conun/sdk/internal";
 import { chainLag } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { hasMembers, OWN_CHAIN } from "@conun/sdk/protocol";

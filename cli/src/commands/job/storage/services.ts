@@ -1,5 +1,5 @@
 import { FILE_REQUEST, FileService, freeMessage, type HeldStorage } from "@conun/sdk/internal/pools";
-import { storageError } from "@conun/sdk/storage/parts";
+import { storageError } from "@conun/sdk/internal/storage";
 import type { Signer } from "ethers";
 
 const largest = (values: readonly number[]): number => Math.max(0, ...values);

@@ -4,8 +4,8 @@ import { mkdir, readdir, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { DAY_MS } from "@conun/sdk/internal";
+import type { InputsCheckpoint, InputsChunk } from "@conun/sdk/internal/storage";
 import { conunPaths } from "@conun/sdk/node";
-import type { InputsCheckpoint, InputsChunk } from "@conun/sdk/storage";
 import type { MapInputs } from "../inputs/inputs.ts";
 
 type Inputs = Pick<MapInputs, "place" | "count" | "chunkTasks" | "stamp">;

@@ -1,5 +1,6 @@
-import { type Job, mayHaveSegments, sameAddress } from "@conun/sdk";
-import { isResumable } from "@conun/vm";
+import { type Job, sameAddress } from "@conun/sdk";
+import { mayHaveSegments } from "@conun/sdk/internal";
+import { isResumable } from "@conun/vm/internal";
 import { connect } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

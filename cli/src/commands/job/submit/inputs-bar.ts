@@ -1,4 +1,4 @@
-import type { JobOptions } from "@conun/sdk";
+import type { JobOptions } from "@conun/sdk/internal";
 import type { Context } from "../../../globals.ts";
 import { mibText } from "../../../output/output.ts";
 import { progressBar } from "../../../output/progress.ts";

@@ -1,5 +1,6 @@
-import { roughAmount, roughCon } from "@conun/cli-kit";
-import { type BatchState, failure, type Guarantee, type Job, type JobState, NOBODY } from "@conun/sdk";
+import { roughAmount, roughCon } from "@conun/cli-kit/internal";
+import { failure, type Guarantee, type Job, type JobState, NOBODY } from "@conun/sdk";
+import type { BatchState } from "@conun/sdk/internal";
 import { sameName } from "@conun/sdk/internal/request";
 import {
   chainTime,

@@ -2,7 +2,6 @@
 import {
   type Client,
   clockEnd,
-  type GameClock,
   getDisputeEvents,
   getGameClock,
   type Hex,
@@ -10,6 +9,7 @@ import {
   type JobState,
   type PlayedGame,
 } from "@conun/sdk";
+import type { GameClock } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 import { count, table, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";

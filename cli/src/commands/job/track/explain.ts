@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { megabytes } from "@conun/sdk/internal/node";
 import { describeReason, readNames } from "@conun/sdk/internal/status";
-import { isSuspended } from "@conun/vm";
+import { isSuspended } from "@conun/vm/internal";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { labStage, labTimeline } from "../../../lab/stages.ts";

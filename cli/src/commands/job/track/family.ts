@@ -1,5 +1,6 @@
 /** The checks, trials, backups and retries of jobs, as anybody can find them. */
-import type { Address, Client, JobId, JobState, PastJob } from "@conun/sdk";
+import type { Address, Client, JobId, JobState } from "@conun/sdk";
+import type { PastJob } from "@conun/sdk/internal";
 import { Families, type JobRole, LOOK_BACK_BLOCKS, postingsIn } from "@conun/sdk/internal/status";
 import { networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { duration } from "@conun/cli-kit";
-import type { CheckProgress, Job, LongRunState, Progress, TaskResult, WrongResult } from "@conun/sdk";
+import { duration } from "@conun/cli-kit/internal";
+import type { Job, Progress, TaskResult } from "@conun/sdk";
+import type { CheckProgress, LongRunState, WrongResult } from "@conun/sdk/internal";
 import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
 import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";

@@ -1,4 +1,4 @@
-import { roughAmount } from "@conun/cli-kit";
+import { roughAmount } from "@conun/cli-kit/internal";
 import { getJob, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ordinaryPrice, referencePriceOf } from "@conun/sdk/protocol";

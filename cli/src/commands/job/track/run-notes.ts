@@ -1,15 +1,8 @@
 /** What a waiting command says about fraud and trouble. */
 
-import { coinName, roughAmount } from "@conun/cli-kit";
-import {
-  type ChallengeCost,
-  type Client,
-  describeError,
-  formatCon,
-  mayHaveSegments,
-  type RunEvent,
-  type WrongResult,
-} from "@conun/sdk";
+import { coinName, roughAmount } from "@conun/cli-kit/internal";
+import { type Client, describeError, formatCon } from "@conun/sdk";
+import { type ChallengeCost, mayHaveSegments, type RunEvent, type WrongResult } from "@conun/sdk/internal";
 import type { Context } from "../../../globals.ts";
 import { isAsTrusted } from "../../../lab/summary.ts";
 import { type Words, wordsFor } from "../../../lab/words.ts";

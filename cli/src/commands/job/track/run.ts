@@ -1,17 +1,15 @@
 /** Runs a job with the SDK's runner, and renders its events. */
 
 import {
-  type CheckOptions,
   type Job,
   type MapOptions,
   NOBODY,
   type PlayedGame,
-  type RunEvent,
-  type RunPolicy,
   type RunSummary,
   runJob,
   type TaskResult,
 } from "@conun/sdk";
+import type { CheckOptions, RunEvent, RunPolicy } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { feeCap } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,7 @@
 /** How the run of a job's long tasks is shown. */
-import type { LongRun, LongRunState, LongSegment, LongTask } from "@conun/sdk";
-import { isSuspended, SegmentExit, trapName } from "@conun/vm";
+import type { LongRun } from "@conun/sdk";
+import type { LongRunState, LongSegment, LongTask } from "@conun/sdk/internal";
+import { isSuspended, SegmentExit, trapName } from "@conun/vm/internal";
 import { MARKET_WORDS, type Words } from "../../../lab/words.ts";
 import { COMMAND } from "../../../name.ts";
 import { count, type Row, table, timeText } from "../../../output/output.ts";

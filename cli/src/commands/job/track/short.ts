@@ -1,4 +1,5 @@
-import { batchCount, batchRange, type CostEstimate, type JobSpec, type Measurement } from "@conun/sdk";
+import { batchCount, batchRange, type JobSpec } from "@conun/sdk";
+import type { CostEstimate, Measurement } from "@conun/sdk/internal";
 import { MARKET_WORDS } from "../../../lab/words.ts";
 
 /** A job is slow if its budget holds at most half of its batches at the start, and fewer than this at the end. */

@@ -1,12 +1,5 @@
-import {
-  type Client,
-  getJob,
-  getJobSpec,
-  getJobState,
-  type LongRunState,
-  type PastJob,
-  type Progress,
-} from "@conun/sdk";
+import { type Client, getJob, getJobSpec, getJobState, type Progress } from "@conun/sdk";
+import type { LongRunState, PastJob } from "@conun/sdk/internal";
 import { leasedBatches, progressWithLeases } from "@conun/sdk/internal/status";
 import { hasResult } from "./segments.ts";
 

@@ -1,6 +1,7 @@
 /** Which machine has a task, or why none takes it. */
-import { duration, type Row } from "@conun/cli-kit";
-import { type BatchState, type Client, getJob, type Job, type JobState } from "@conun/sdk";
+import { duration, type Row } from "@conun/cli-kit/internal";
+import { type Client, getJob, type Job, type JobState } from "@conun/sdk";
+import type { BatchState } from "@conun/sdk/internal";
 import {
   chainTime,
   describeMachineState,

@@ -1,5 +1,13 @@
-import { type AccessRecord, type MemberFolder, reportFor } from "@conun/network-node";
-import { admitAll, awaitsAdmission, backupTimeOf, directoriesFor, revocationOf } from "@conun/network-node/internal";
+import {
+  type AccessRecord,
+  admitAll,
+  awaitsAdmission,
+  backupTimeOf,
+  directoriesFor,
+  type MemberFolder,
+  reportFor,
+  revocationOf,
+} from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";

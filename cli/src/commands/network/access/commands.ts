@@ -1,4 +1,4 @@
-import type { Actions } from "@conun/cli-kit";
+import type { Actions } from "@conun/cli-kit/internal";
 import { DEFAULT_TERMS, MAX_MACHINES, POOL_TERMS } from "@conun/sdk/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";

@@ -2,14 +2,16 @@ import {
   type AccessRecord,
   accountOf,
   decide,
+  directoriesFor,
   foldersNamed,
   type MemberFolder,
+  newInvitation,
   openFolder,
   reportFor,
+  revocationOf,
   USER_NAME,
   urlOf,
-} from "@conun/network-node";
-import { directoriesFor, newInvitation, revocationOf } from "@conun/network-node/internal";
+} from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";

@@ -1,4 +1,4 @@
-import type { MemberFolder, Seat } from "@conun/network-node";
+import type { MemberFolder, Seat } from "@conun/network-node/internal";
 import { browserFingerprint, movedWarning } from "@conun/network-node/internal";
 import { isClearText } from "@conun/sdk/internal";
 import { reachableMembers } from "@conun/sdk/members";

@@ -1,4 +1,4 @@
-import type { MemberFolder } from "@conun/network-node";
+import type { MemberFolder } from "@conun/network-node/internal";
 import type { Conun, Job } from "@conun/sdk";
 import { type Directory, stopOrdersFor, tasksHeldAfterStop, userWithAccount } from "@conun/sdk/internal/pools";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,6 @@
-import type { Terms } from "@conun/network-node";
+import type { Terms } from "@conun/network-node/internal";
 import { isPersonsName, usualStake } from "@conun/network-node/internal";
-import type { UserUsage } from "@conun/sdk/protocol";
+import type { UserUsage } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import type { MemberOption } from "../member-option.ts";
 

@@ -1,11 +1,10 @@
-import { findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node";
-import { directoriesFor } from "@conun/network-node/internal";
+import { directoriesFor, findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node/internal";
 import { formatCon } from "@conun/sdk";
+import type { UsageReport, UserUsage } from "@conun/sdk/internal";
 import { spreadsheetText, threadHoursFigure } from "@conun/sdk/internal";
 import { isLab, sizeText } from "@conun/sdk/internal/pools";
 import { getUsage } from "@conun/sdk/members";
 import { isMemberAddress } from "@conun/sdk/node";
-import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
 import { networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { noteLab, wordsFor } from "../../../lab/words.ts";

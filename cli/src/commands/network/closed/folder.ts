@@ -1,7 +1,14 @@
 import { statfs } from "node:fs/promises";
 import { basename, resolve } from "node:path";
-import { checkFounders, checkName, findFolders, foundNetwork, openFolder, type Settings } from "@conun/network-node";
-import { requirePorts } from "@conun/network-node/internal";
+import {
+  checkFounders,
+  checkName,
+  findFolders,
+  foundNetwork,
+  openFolder,
+  requirePorts,
+  type Settings,
+} from "@conun/network-node/internal";
 import { readLogin } from "@conun/sdk/internal/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { accountOf, decide, type MemberFolder } from "@conun/network-node";
-import { directoriesFor } from "@conun/network-node/internal";
+import { accountOf, decide, directoriesFor, type MemberFolder } from "@conun/network-node/internal";
 import { failure, hasPools, isPoolName } from "@conun/sdk";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

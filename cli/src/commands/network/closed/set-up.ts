@@ -1,9 +1,18 @@
-import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
-import { awaitsAdmission, directoriesFor, isSoleValidator, usualTerms } from "@conun/network-node/internal";
+import {
+  awaitsAdmission,
+  decide,
+  directoriesFor,
+  isSoleValidator,
+  type MemberFolder,
+  newSecretPair,
+  reportFor,
+  urlOf,
+  usualTerms,
+} from "@conun/network-node/internal";
+import type { UserUsage } from "@conun/sdk/internal";
 import { pinOf } from "@conun/sdk/internal";
 import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
 import { secretFor } from "@conun/sdk/members";
-import type { UserUsage } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";

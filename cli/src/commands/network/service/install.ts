@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
 import { dirname, resolve } from "node:path";
 import { isSea } from "node:sea";
-import type { Engines, MemberFolder } from "@conun/network-node";
+import type { Engines, MemberFolder } from "@conun/network-node/internal";
 import { conunPaths } from "@conun/sdk/node";
 import {
   enableLinger,

@@ -3,7 +3,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { MemberFolder } from "@conun/network-node";
+import type { MemberFolder } from "@conun/network-node/internal";
 import { type SystemdUnit, workerError } from "@conun/worker-node/internal";
 
 /** `waiting`: it answers, and needs validators on other machines to catch up. `ready`: commands such as `invite` work. */

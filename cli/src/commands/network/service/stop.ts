@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
-import { findFolders, foldersNamed, openFolder } from "@conun/network-node";
+import { findFolders, foldersNamed, openFolder } from "@conun/network-node/internal";
 import { described, perform, workerError } from "@conun/worker-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -6,7 +6,7 @@ import {
   parseTakeover,
   type Takeover,
   verifyTakeover,
-} from "@conun/network-node";
+} from "@conun/network-node/internal";
 import type { Address } from "@conun/sdk";
 import { decodeText } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { formatTakeover, type MakeOptions, makeTakeover } from "@conun/network-node";
+import { formatTakeover, type MakeOptions, makeTakeover } from "@conun/network-node/internal";
 import { type Address, sameAddress } from "@conun/sdk";
 import { networkOf } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";

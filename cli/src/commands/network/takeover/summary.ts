@@ -1,4 +1,4 @@
-import { FOUNDERS_COINS, payerOfCoins, type Takeover } from "@conun/network-node";
+import { FOUNDERS_COINS, payerOfCoins, type Takeover } from "@conun/network-node/internal";
 import type { Address } from "@conun/sdk";
 import { conText, count, pairs, table, timeText } from "../../../output/output.ts";
 

@@ -1,5 +1,5 @@
-import { roughCon } from "@conun/cli-kit";
-import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node";
+import { roughCon } from "@conun/cli-kit/internal";
+import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node/internal";
 import { getBalance, NOBODY } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../../errors.ts";

@@ -1,6 +1,7 @@
 // Motions by which the members call CONUN's contracts together.
-import { isSameMotion, marketMotion, paymentMotion, readAgenda } from "@conun/network-node";
-import { address, getTerms, sameAddress, type Terms, toUnits } from "@conun/sdk";
+import { isSameMotion, marketMotion, paymentMotion, readAgenda } from "@conun/network-node/internal";
+import { address, getTerms, sameAddress, toUnits } from "@conun/sdk";
+import type { Terms } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { pairs, timeText } from "../../../output/output.ts";

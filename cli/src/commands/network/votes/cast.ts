@@ -1,4 +1,4 @@
-import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally, upgradeIn } from "@conun/network-node";
+import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally, upgradeIn } from "@conun/network-node/internal";
 import { chainError, NOBODY, sameAddress } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../../errors.ts";

@@ -1,6 +1,7 @@
 // What follows the vote by which a motion about seats has passed.
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Address, CON, type TransactionManager } from "@conun/sdk";
+import { type Address, CON } from "@conun/sdk";
+import type { TransactionManager } from "@conun/sdk/internal";
 import { conText } from "../../../output/output.ts";
 import { nameOf, type Voter } from "./voter.ts";
 

@@ -1,4 +1,4 @@
-import { type Motion, motionOf } from "@conun/network-node";
+import { type Motion, motionOf } from "@conun/network-node/internal";
 import { type Address, address, NOBODY, sameAddress } from "@conun/sdk";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,6 @@
-import type { Upgrade } from "@conun/contracts";
-import { deployUpgrade, isUpToDate, UpgradeFailedError, upgradeFault } from "@conun/contracts/deploy";
-import { type Motion, readAgenda, upgradeIn, upgradeMotion } from "@conun/network-node";
+import type { Upgrade } from "@conun/contracts/internal";
+import { deployUpgrade, isUpToDate, UpgradeFailedError, upgradeFault } from "@conun/contracts/internal/deploy";
+import { type Motion, readAgenda, upgradeIn, upgradeMotion } from "@conun/network-node/internal";
 import { chainError } from "@conun/sdk";
 import type { Signer } from "ethers";
 import { cliError } from "../../../errors.ts";

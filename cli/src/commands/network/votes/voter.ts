@@ -10,7 +10,7 @@ import {
   type OwnDeployment,
   openFolder,
   type Seat,
-} from "@conun/network-node";
+} from "@conun/network-node/internal";
 import { type Address, type Client, sameAddress } from "@conun/sdk";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,9 +1,11 @@
 // Motions in words, for who is to vote on them.
-import type { Upgrade } from "@conun/contracts";
-import { upgradeFault } from "@conun/contracts/deploy";
-import { effectsOf, type Motion, upgradeIn } from "@conun/network-node";
-import { type Address, fromUnits, getTerms, NOBODY, type Terms } from "@conun/sdk";
-import { type DescribedCall, describeCall } from "@conun/sdk/economy";
+import type { Upgrade } from "@conun/contracts/internal";
+import { upgradeFault } from "@conun/contracts/internal/deploy";
+import { effectsOf, type Motion, upgradeIn } from "@conun/network-node/internal";
+import { type Address, fromUnits, getTerms, NOBODY } from "@conun/sdk";
+import { describeCall } from "@conun/sdk/economy";
+import type { Terms } from "@conun/sdk/internal";
+import type { DescribedCall } from "@conun/sdk/internal/economy";
 import { conText, toJson } from "../../../output/output.ts";
 import { lineOf } from "../../economy/act.ts";
 import { nameOf, type Voter } from "./voter.ts";

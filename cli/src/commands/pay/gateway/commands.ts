@@ -1,4 +1,4 @@
-import { type Actions, collect, whole } from "@conun/cli-kit";
+import { type Actions, collect, whole } from "@conun/cli-kit/internal";
 import { FIELDS } from "@conun/sdk/internal/request";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";

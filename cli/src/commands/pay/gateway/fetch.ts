@@ -1,8 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { errorsOf } from "@conun/cli-kit";
-import { createPayer, PayNodeError, payNodeErrors, type Quote } from "@conun/pay-node";
+import { errorsOf } from "@conun/cli-kit/internal";
+import { createPayer } from "@conun/pay-node";
+import { PayNodeError, payNodeErrors, type Quote } from "@conun/pay-node/internal";
 import { address } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { formatAmount, getPayToken, parseAmount } from "@conun/sdk/pay";

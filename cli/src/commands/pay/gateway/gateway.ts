@@ -1,6 +1,7 @@
 import { join } from "node:path";
-import { roughAmount, untilAborted } from "@conun/cli-kit";
-import { type Earnings, startGateway } from "@conun/pay-node";
+import { roughAmount, untilAborted } from "@conun/cli-kit/internal";
+import { startGateway } from "@conun/pay-node";
+import type { Earnings } from "@conun/pay-node/internal";
 import { address, type NamedProgram } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { formatAmount } from "@conun/sdk/pay";

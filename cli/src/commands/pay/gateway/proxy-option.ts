@@ -1,4 +1,4 @@
-import { collect } from "@conun/cli-kit";
+import { collect } from "@conun/cli-kit/internal";
 import { Option } from "commander";
 
 /** For gateway, hub and shop. */

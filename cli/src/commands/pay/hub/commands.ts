@@ -1,4 +1,4 @@
-import { type Actions, collect, whole } from "@conun/cli-kit";
+import { type Actions, collect, whole } from "@conun/cli-kit/internal";
 import { type Command, InvalidArgumentError } from "commander";
 import type { Context } from "../../../globals.ts";
 import { HUB_PORT, TOTAL_COVER } from "../defaults.ts";

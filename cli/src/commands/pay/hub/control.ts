@@ -1,6 +1,7 @@
-import { coinName, roughAmount } from "@conun/cli-kit";
+import { coinName, roughAmount } from "@conun/cli-kit/internal";
 import type { Client } from "@conun/sdk";
-import { getPayToken, HubAccount, type HubStatus } from "@conun/sdk/pay";
+import type { HubStatus } from "@conun/sdk/internal/pay";
+import { getPayToken, HubAccount } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { count, pairs, type Row, timeText } from "../../../output/output.ts";
 import { idOf, lineOf } from "../../economy/act.ts";

@@ -1,6 +1,7 @@
 import { join } from "node:path";
-import { untilAborted } from "@conun/cli-kit";
-import { type HubEvent, type HubToken, startHub } from "@conun/pay-node";
+import { untilAborted } from "@conun/cli-kit/internal";
+import { startHub } from "@conun/pay-node";
+import type { HubEvent, HubToken } from "@conun/pay-node/internal";
 import { address, type Client, describeError } from "@conun/sdk";
 import { getPayToken, type PayToken } from "@conun/sdk/pay";
 import { cliError } from "../../../errors.ts";

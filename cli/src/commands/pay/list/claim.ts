@@ -1,5 +1,6 @@
 import { type Address, exitCode, sameAddress } from "@conun/sdk";
-import type { ClaimedRows, PayList } from "@conun/sdk/pay";
+import type { ClaimedRows } from "@conun/sdk/internal/pay";
+import type { PayList } from "@conun/sdk/pay";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { activity } from "../../../output/activity.ts";

@@ -1,4 +1,4 @@
-import type { Actions } from "@conun/cli-kit";
+import type { Actions } from "@conun/cli-kit/internal";
 import { type Command, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { addressIn, whole } from "../../job/options.ts";

@@ -3,7 +3,8 @@ import { readFile, rm } from "node:fs/promises";
 import { dirname, join, parse } from "node:path";
 import type { Hex } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
-import type { ListPlan, PayList, PayTable } from "@conun/sdk/pay";
+import type { PayTable } from "@conun/sdk/internal/pay";
+import type { ListPlan, PayList } from "@conun/sdk/pay";
 import { csvLine } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 

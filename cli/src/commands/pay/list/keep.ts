@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "@conun/sdk";
-import type { KeptList, PayList } from "@conun/sdk/pay";
+import type { KeptList } from "@conun/sdk/internal/pay";
+import type { PayList } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
 import { argumentText } from "../../../output/words.ts";

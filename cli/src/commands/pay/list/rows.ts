@@ -1,5 +1,6 @@
 import { ConunError, sameAddress } from "@conun/sdk";
-import type { ListRow, ListStatus, PayList } from "@conun/sdk/pay";
+import type { ListRow, ListStatus } from "@conun/sdk/internal/pay";
+import type { PayList } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { pairs, timeText } from "../../../output/output.ts";
 import { wordsOf } from "../../../output/words.ts";

@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
-import { getPayToken, type ListPlan, type PayTable, type SentList } from "@conun/sdk/pay";
+import type { PayTable } from "@conun/sdk/internal/pay";
+import { getPayToken, type ListPlan, type SentList } from "@conun/sdk/pay";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { activity, doing } from "../../../output/activity.ts";

@@ -1,5 +1,6 @@
 import type { Client } from "@conun/sdk";
-import { type PayTable, type PayTableOptions, readPayTable } from "@conun/sdk/pay";
+import type { PayTable, PayTableOptions } from "@conun/sdk/internal/pay";
+import { readPayTable } from "@conun/sdk/pay";
 import { TableError } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { refuseTable } from "../../job/inputs/csv-refusal.ts";

@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { address } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { getHubInfo, getPayToken, Purse } from "@conun/sdk/pay";

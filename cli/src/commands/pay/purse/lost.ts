@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import type { Address, Client, Hex } from "@conun/sdk";
 import { findPurses, getPayToken, HubAccount, type PayToken, payError, withdrawPurse } from "@conun/sdk/pay";
 import { cliError } from "../../../errors.ts";

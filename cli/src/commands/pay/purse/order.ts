@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { hasCode } from "@conun/sdk/internal";
 import { type Payment, type Purse, payError, readOrder } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";

@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import type { PayToken, Withdrawal } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { duration } from "@conun/cli-kit";
+import { duration } from "@conun/cli-kit/internal";
 import type { Hex } from "@conun/sdk";
 import { decodeText } from "@conun/sdk/internal";
 import { conunPaths, openPayStore } from "@conun/sdk/node";

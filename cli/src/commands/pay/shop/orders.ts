@@ -1,5 +1,5 @@
-import { table, timeText } from "@conun/cli-kit";
-import { type Office, reachShop, type ShopOrder } from "@conun/pay-node";
+import { table, timeText } from "@conun/cli-kit/internal";
+import { type Office, reachShop, type ShopOrder } from "@conun/pay-node/internal";
 import { formatAmount } from "@conun/sdk/pay";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from "node:path";
-import { errorsOf, pairs, readToml, untilAborted } from "@conun/cli-kit";
-import { type Catalogue, PayNodeError, payNodeErrors, startShop } from "@conun/pay-node";
+import { errorsOf, pairs, readToml, untilAborted } from "@conun/cli-kit/internal";
+import { startShop } from "@conun/pay-node";
+import { type Catalogue, PayNodeError, payNodeErrors } from "@conun/pay-node/internal";
 import { conunPaths } from "@conun/sdk/node";
 import { connectionOf, networkOf } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";

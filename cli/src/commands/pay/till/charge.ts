@@ -1,5 +1,5 @@
 import { createInterface } from "node:readline";
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import type { Order, Sale, Till } from "@conun/sdk/pay";

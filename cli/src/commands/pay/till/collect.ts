@@ -1,6 +1,6 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
+import { decodeTakings } from "@conun/sdk/internal/pay";
 import { collectTakings, getPayToken, payError, type Till } from "@conun/sdk/pay";
-import { decodeTakings } from "@conun/sdk/pay/parts";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
 import { Device, isAway } from "../device.ts";

@@ -1,4 +1,4 @@
-import { withHint } from "@conun/cli-kit";
+import { withHint } from "@conun/cli-kit/internal";
 import { ConunError, type Hex } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { payError, type Sale, type Till } from "@conun/sdk/pay";

@@ -1,4 +1,4 @@
-import type { ParsedInput } from "@conun/vm";
+import type { ParsedInput } from "@conun/vm/internal";
 import { ConunError } from "../../../errors/error.ts";
 import type { MapOptions } from "../../options.ts";
 import type { Estimate } from "../../plan/estimate.ts";

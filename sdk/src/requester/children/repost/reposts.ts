@@ -1,4 +1,5 @@
-import { keccak, toHex } from "@conun/vm";
+import { toHex } from "@conun/vm";
+import { keccak } from "@conun/vm/internal";
 import { windowSeconds } from "../../../protocol/windows.ts";
 import { mayRestOnPool } from "../../../runtimes/guarantee.ts";
 import { isCutOff } from "../../local/short-run.ts";

@@ -12,8 +12,9 @@ import {
   type JobSpec,
   jobIdOf,
 } from "@conun/sdk";
+import type { GasTariff } from "@conun/sdk/internal";
 import { backoffDelay, DAY_MS, isBatchOver } from "@conun/sdk/internal";
-import { type GasTariff, gasInCon, haulGas, isAuditSlot, isHeld, keeperOf, termsFor } from "@conun/sdk/protocol";
+import { gasInCon, haulGas, isAuditSlot, isHeld, keeperOf, termsFor } from "@conun/sdk/protocol";
 import { scopeOf } from "../../../chain/resolvers.ts";
 import { each } from "../../../chain/sample.ts";
 import { Component } from "../../../component.ts";

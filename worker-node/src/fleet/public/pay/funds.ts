@@ -1,6 +1,6 @@
 // The market pays the owner, and the worker has only the operator's key. A token allowance bridges the two.
 
-import { roughCon } from "@conun/cli-kit";
+import { roughCon } from "@conun/cli-kit/internal";
 import { type Address, type Client, getAllowance, getBalance, getCredit, sameAddress } from "@conun/sdk";
 import { max } from "@conun/sdk/internal";
 import type { PayoutProblem } from "../../../services/status/extension-status.ts";

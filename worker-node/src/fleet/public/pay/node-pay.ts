@@ -1,6 +1,7 @@
 import { CON, describeError, getGasTariff, LOCAL_CHAIN_ID } from "@conun/sdk";
+import type { GasTariff } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
-import { type GasTariff, gasInCon, hasMembers } from "@conun/sdk/protocol";
+import { gasInCon, hasMembers } from "@conun/sdk/protocol";
 import { Component } from "../../../component.ts";
 import type { Service, Shared } from "../../../services/service.ts";
 import type { LiveFigures, PayoutProblem, PublicStatus } from "../../../services/status/extension-status.ts";

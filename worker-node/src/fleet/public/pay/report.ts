@@ -1,6 +1,6 @@
 // What a coordinator's operator sees of its public nodes. Amounts in a status are wei of CON, as decimal text.
 
-import { type Columns, count, pairs, type Row, roughCon, table } from "@conun/cli-kit";
+import { type Columns, count, pairs, type Row, roughCon, table } from "@conun/cli-kit/internal";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import type { OutSeat, PublicStatus } from "../../../services/status/extension-status.ts";
