@@ -4,8 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import ts from "typescript";
-import { ROOT } from "../lib/workspace.ts";
-import { FORMAT, optionsOf, programWith, withNamedParts } from "../released/types/declarations.ts";
+import { compilerOptions, FORMAT, programWith, withNamedParts } from "../lib/compiler.ts";
 import { dependenciesOf, packageOf } from "./dependencies.ts";
 
 /** Each has declarations of its own: a `Wallet` that was required is not the class that ethers has for `import`. */
@@ -30,7 +29,7 @@ const REFERENCES = [
 ] as const;
 
 const OPTIONS: ts.CompilerOptions = {
-  ...optionsOf(ROOT),
+  ...compilerOptions(),
   // Our other packages as their users see them.
   customConditions: [],
   noEmit: false,

@@ -1,7 +1,7 @@
 import { relative } from "node:path";
+import { entriesOf } from "../lib/entries.ts";
 import { isInternal } from "../lib/internal.ts";
-import { at, ROOT } from "../lib/workspace.ts";
-import { entriesOf } from "../released/types/entries.ts";
+import { at } from "../lib/workspace.ts";
 import { allExports, type Export } from "./exports.ts";
 import { heading, type Page, table } from "./page.ts";
 
@@ -79,7 +79,7 @@ export const apiPages: readonly Page[] = [mainPage, ...Object.entries(ENTRIES).m
 
 function requireDescribedEntries(): void {
   const described = [SDK, ...Object.keys(ENTRIES).map((path) => `${SDK}/${path}`)];
-  const entries = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules.keys()]);
+  const entries = entriesOf(["sdk"]).flatMap(({ modules }) => [...modules.keys()]);
   const lost = entries.find((entry) => !isInternal(entry) && !described.includes(entry));
   if (lost !== undefined) throw new Error(`describe the entry point ${lost} in scripts/docs/api.ts`);
 }

@@ -1,7 +1,7 @@
 import type { createProgram } from "@conun/cli/internal";
 import { prose, table } from "./page.ts";
 
-type Command = ReturnType<typeof createProgram>;
+export type Command = ReturnType<typeof createProgram>;
 type Option = Command["options"][number];
 
 /** Some top-level commands of a program, with their subcommands, arguments and options, as `--help` has them. */

@@ -45,6 +45,13 @@ function section(
   return `## ${title}\n\n${about}\n\n${table(["Code", "Exit code", "Cause", "What to do"], rows)}`;
 }
 
+/** The error codes of the published packages. */
+export function errorCodes(): string[] {
+  const tables = [sdkErrors, storageErrors, workerErrors, cliErrors, networkErrors, payErrors, payNodeErrors];
+  const reverts = Object.keys({ ...contractErrors, ...economyErrors }).map(contractErrorCode);
+  return [...new Set([...tables.flatMap(Object.keys), ...reverts])];
+}
+
 /** Why tasks trap: no error, but looked for where errors are. */
 function trapsSection(): string {
   const rows = Object.entries({ TrapReason, ContainerTrap }).flatMap(([list, reasons]) => {

@@ -1,7 +1,7 @@
 import ts from "typescript";
+import { compilerOptions } from "../lib/compiler.ts";
+import { entriesOf } from "../lib/entries.ts";
 import { at, PACKAGES, ROOT } from "../lib/workspace.ts";
-import { optionsOf } from "../released/types/declarations.ts";
-import { entriesOf } from "../released/types/entries.ts";
 
 /** One name that an entry point exports. */
 export interface Export {
@@ -19,7 +19,7 @@ let cached: ReadonlyMap<string, readonly Export[]> | undefined;
 /** The exports of all packages, by the import path of their entry point. Includes the internal entry points. */
 export function allExports(): ReadonlyMap<string, readonly Export[]> {
   if (cached === undefined) {
-    const modules = entriesOf(ROOT, PACKAGES).flatMap((entries) => [...entries.modules]);
+    const modules = entriesOf(PACKAGES).flatMap((entries) => [...entries.modules]);
     const program = ownSources(modules.map(([, path]) => path));
     cached = new Map(modules.map(([name, path]) => [name, exportsOf(program, path)]));
   }
@@ -28,7 +28,7 @@ export function allExports(): ReadonlyMap<string, readonly Export[]> {
 
 /** A program of the entry points and of our sources that they re-export. Names need no more, and parsing is slow. */
 function ownSources(entries: readonly string[]): ts.Program {
-  const options = { ...optionsOf(ROOT), noLib: true, types: [] };
+  const options = { ...compilerOptions(), noLib: true, types: [] };
   const host = ts.createCompilerHost(options);
   const cache = ts.createModuleResolutionCache(ROOT, host.getCanonicalFileName, options);
   host.resolveModuleNameLiterals = (literals, file, _redirected, _options, source) =>

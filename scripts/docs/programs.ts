@@ -1,12 +1,10 @@
 import { createProgram as createConun } from "@conun/cli/internal";
 import { createProgram as createWorker } from "../../worker-node/src/commands/program.ts";
 import { REFUSALS } from "../../worker-node/src/strategy/refusal.ts";
-import { ROOT } from "../lib/workspace.ts";
-import { settingsOf } from "../released/settings.ts";
 import { commandGroupsSection } from "./command-groups.ts";
 import { commandsSection, globalOptionsSection } from "./commands.ts";
 import { heading, type Page, table } from "./page.ts";
-import { settingsIn } from "./settings.ts";
+import { conunSettings, workerSettings } from "./settings.ts";
 
 const never = new AbortController().signal;
 
@@ -38,17 +36,14 @@ const REASONS = `## Why a worker skips a job
 
 export const conunPage: Page = {
   file: "docs/reference/cli.md",
-  make: async () => {
-    const { settings } = await settingsOf(ROOT);
-    const rows = settingsIn("cli/src/config.ts", settings.conun ?? {}).map(
-      ({ key, variable, meaning, default: value }) => [
-        `\`${key}\``,
-        `\`${variable}\``,
-        `\`--${key.replaceAll("_", "-")}\``,
-        meaning,
-        value,
-      ],
-    );
+  make: () => {
+    const rows = conunSettings().map(({ key, variable, meaning, default: value }) => [
+      `\`${key}\``,
+      `\`${variable}\``,
+      `\`--${key.replaceAll("_", "-")}\``,
+      meaning,
+      value,
+    ]);
     return [
       heading("`conun` command reference"),
       CONUN,
@@ -62,10 +57,8 @@ export const conunPage: Page = {
 
 export const workerPage: Page = {
   file: "docs/reference/worker.md",
-  make: async () => {
-    // The section `public` is optional, and gets its defaults only once one of its keys is set.
-    const { settings } = await settingsOf(ROOT, {}, { CONUN_PUBLIC_ENABLED: "false" });
-    const rows = settingsIn("worker-node/src/config/schema.ts", settings["conun-worker"] ?? {}).map((setting) => [
+  make: () => {
+    const rows = workerSettings().map((setting) => [
       `\`${setting.key}\``,
       `\`${setting.variable}\``,
       setting.meaning,

@@ -1,7 +1,7 @@
 import { Application, Converter, type ProjectReflection, ReflectionKind, type TypeDocOptions } from "typedoc";
+import { entriesOf } from "../lib/entries.ts";
 import { isInternal } from "../lib/internal.ts";
-import { at, ROOT } from "../lib/workspace.ts";
-import { entriesOf } from "../released/types/entries.ts";
+import { at } from "../lib/workspace.ts";
 
 /** The SDK as TypeDoc has read it, ready to be rendered. */
 export interface Api {
@@ -11,7 +11,7 @@ export interface Api {
 
 /** Reads the SDK's entry points for users. @param options TypeDoc's options for rendering. */
 export async function convertApi(options: TypeDocOptions): Promise<Api> {
-  const entries = entriesOf(ROOT, ["sdk"])
+  const entries = entriesOf(["sdk"])
     .flatMap(({ modules }) => [...modules])
     .filter(([name]) => !isInternal(name));
   const typedoc = await Application.bootstrap({

@@ -29,11 +29,7 @@ const INDIRECT: readonly Rule[] = [
 ];
 
 /** Tests that scan all sources. They are affected by any edit, but say nothing about its behaviour. */
-export const SCANNERS: readonly string[] = [
-  "test/pages.test.ts",
-  "test/released/python.test.ts",
-  "test/released/released.test.ts",
-];
+export const SCANNERS: readonly string[] = ["test/pages.test.ts"];
 
 async function gitFiles(root: string, command: string, ...args: string[]): Promise<string[]> {
   return (await mustRun("git", [command, "-z", ...args], { cwd: root })).split("\0").filter((path) => path !== "");

@@ -33,8 +33,7 @@ export async function prepareFor(jobs: readonly TestJob[]): Promise<void> {
     some(/^test\/(solidity|contracts)\//) && prepareArtifacts(),
     (uses("subgraph/node/subgraph.ts", "subgraph/test/lib/indexed.ts") || some(/^(subgraph|cli|test)\//, endToEnd)) &&
       prepareSubgraph(),
-    (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)|^test\/released\/http/)) &&
-      prepareApp(),
+    (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)/)) && prepareApp(),
     uses("test/lib/installed-packages.ts") && preparePackages(),
     uses("test/lib/command.ts", "network-node/test/lib/network.ts") && prepareBundles(),
   ]);

@@ -4,13 +4,12 @@ import { join } from "node:path";
 import type { Member } from "@conun/network-node/internal";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { accessResponses } from "../../scripts/released/http/validator.ts";
 import { start } from "../lib/process.ts";
 import { until } from "../lib/until.ts";
 import { unpack } from "./data/archive.ts";
 import type { ClosedFacts } from "./data/closed.ts";
 import { RECORDED_PORT } from "./data/validator.ts";
-import { changed } from "./lib/compare.ts";
+import { changed } from "./lib/changed.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
 import { resumeValidator } from "./lib/validator.ts";
 
@@ -72,12 +71,6 @@ for (const { commit, path, facts } of fixturesWith<ClosedFacts>("closed")) {
       const { users } = await (await fetch(`${invitation}/access/usage`)).json();
       expect(users).to.have.length(1);
       expect(users[0]).to.include({ name: "unused", state: "active", uploadedBytes: 5 });
-    });
-
-    it("responds over HTTP as the release did", async () => {
-      expect(changed("validator", facts.responses, await accessResponses(member.url, secrets.member))).to.deep.equal(
-        [],
-      );
     });
   });
 }

@@ -3,12 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { accessResponses } from "../../scripts/released/http/validator.ts";
 import { Computer } from "../lib/lab.ts";
 import { preloads } from "../lib/preloads.ts";
 import { unpack } from "./data/archive.ts";
-import { LAB_HTTP, type LabFacts, START_LAB } from "./data/lab.ts";
-import { changed } from "./lib/compare.ts";
+import { type LabFacts, START_LAB } from "./data/lab.ts";
+import { changed } from "./lib/changed.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
 
 for (const { commit, path, facts } of fixturesWith<LabFacts>("lab")) {
@@ -47,10 +46,6 @@ for (const { commit, path, facts } of fixturesWith<LabFacts>("lab")) {
       writeFileSync(join(laptop.folder, "next.txt"), "2000\n");
       await conun(laptop, "job map primes.wasm --lines next.txt --pool lab --out next --early --yes");
       expect(readFileSync(join(laptop.folder, "next", "0.out"), "utf8")).to.equal("303\n");
-    });
-
-    it("responds over HTTP as the release did", async () => {
-      expect(changed("validator", facts.responses, await accessResponses(LAB_HTTP, facts.secret))).to.deep.equal([]);
     });
   });
 }

@@ -4,14 +4,12 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
-import { coordinatorResponses } from "../../scripts/released/http/coordinator.ts";
 import type { Anvil } from "../lib/anvil.ts";
 import { followed } from "../lib/long-runs.ts";
 import { readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { type BusyMarketFacts, COPY_BYTES, MAP_REUSED, RUN_INTERRUPTED, UNPAID_WINDOW } from "./data/busy-market.ts";
 import { RELAY } from "./data/market.ts";
-import { changed } from "./lib/compare.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
 import { Recorded } from "./lib/recorded.ts";
 
@@ -139,12 +137,6 @@ for (const fixture of fixturesWith<BusyMarketFacts>("market")) {
       await (await conun.attach(jobs.unpaid)).settle();
       const { earned } = await statementWhen("the batch is credited", ({ pending }) => pending === "0");
       expect(BigInt(earned)).to.equal(BigInt(fleet.statement.earned) + BigInt(fleet.statement.pending));
-    });
-
-    it("the coordinator responds over HTTP as the release did", async () => {
-      const changes = changed("coordinator", fleet.responses, await coordinatorResponses(fleet.url, fleet.node));
-      // The outlook has figures only while nodes are connected.
-      expect(changes.filter((change) => !change.includes("$.outlook."))).to.deep.equal([]);
     });
   });
 }

@@ -9,7 +9,7 @@ import { preloads } from "../lib/preloads.ts";
 import { unpack } from "./data/archive.ts";
 import { START_LAB } from "./data/lab.ts";
 import { MAP_COUNTS, mapImage, type TrustedLabFacts } from "./data/trusted-lab.ts";
-import { changed } from "./lib/compare.ts";
+import { changed } from "./lib/changed.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
 
 for (const { commit, path, facts } of fixturesWith<TrustedLabFacts>("trustedLab")) {

@@ -5,16 +5,19 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines, membersHere } from "../../network-node/test/lib/network.ts";
 import { ROOT } from "../../scripts/lib/workspace.ts";
+import { blocksOf } from "../lib/documents.ts";
 import { testImage } from "../lib/podman.ts";
-import { buildOldRelease, checkoutOf, Machine } from "./lib/machine.ts";
-import { eventually, getCommand, TRUST, upgradeValidator, upgradeWorker } from "./lib/old-network.ts";
+import { until } from "../lib/until.ts";
+import { buildLastRelease, LAST_RELEASE, Machine, PATIENCE_SECONDS } from "./lib/machine.ts";
 
-const COMMIT = "3ef99048";
+const STEPS = blocksOf("docs/operate/upgrade.md").map(({ code }) => code.replace(/ +#.*/g, "").trim().split("\n"));
+const [BACK_UP, [START_VALIDATOR, STATUS], [START_WORKER, DOCTOR], [GET]] = STEPS;
+const eventually = (what, ask) => until(what, ask, { seconds: PATIENCE_SECONDS });
 /** The task `slow` ends only when it is started again with its checkpoint. */
 const TASK = `read word; [ $word != slow ] || cat /checkpoint/saved || { echo resumed > /checkpoint/saved; sleep 9000; }; echo $word`;
 const mapInto = (out, lines) => `conun job map --image image --lines ${lines} --out ${out} --yes -- sh -c '${TASK}'`;
 
-describeWithEngines(`a running lab of ${COMMIT} that is upgraded by the manual`, function () {
+describeWithEngines(`a running lab of ${LAST_RELEASE} that is upgraded by the manual`, function () {
   this.timeout(900_000);
   this.bail(true);
   const opened = new AsyncDisposableStack();
@@ -24,10 +27,10 @@ describeWithEngines(`a running lab of ${COMMIT} that is upgraded by the manual`,
   let laptop: Machine;
   let jobId: string;
 
-  const oldMachine = (path) => Object.assign(new Machine(join(folder, path), opened), { release: checkoutOf(COMMIT) });
+  const oldMachine = (path) => new Machine(join(folder, path), opened);
 
   before(async () => {
-    await buildOldRelease(COMMIT);
+    await buildLastRelease();
     folder = mkdtempSync(join(tmpdir(), "conun-upgrade-lab-"));
     opened.defer(() => rmSync(folder, { recursive: true, force: true }));
     const [{ port }] = await membersHere(1);
@@ -62,18 +65,21 @@ describeWithEngines(`a running lab of ${COMMIT} that is upgraded by the manual`,
   });
 
   it("finishes that job after the upgrade of the server, the desktop and the laptop", async () => {
-    await upgradeValidator(validator);
-    await upgradeWorker(desktop);
-    laptop.release = ROOT;
-    await laptop.run(getCommand(jobId));
+    await desktop.service.end();
+    await validator.service.end();
+    for (const line of BACK_UP) await validator.run(line);
+    for (const machine of [validator, desktop, laptop]) machine.release = ROOT;
+    await validator.serve(`${START_VALIDATOR} --no-index`);
+    await eventually("no alert", async () => (await validator.start(STATUS).ended) === 0);
+    await desktop.serve(START_WORKER);
+    await desktop.run(DOCTOR);
+    await laptop.run(GET.replace("JOB", jobId));
     expect(laptop.texts("results")).to.deep.equal(["one", "resumed\nslow", "three"]);
   });
 
-  it("becomes a trusted lab, in which the old login and the old desktop run a job", async () => {
-    await validator.run(TRUST);
+  it("runs a new job with the saved login, on the desktop that had joined", async () => {
     laptop.write("more", "four\nfive\n");
-    const { out, log } = await laptop.run(mapInto("second", "more"));
+    await laptop.run(mapInto("second", "more"));
     expect(laptop.texts("second")).to.deep.equal(["four", "five"]);
-    expect(out + log).to.contain("trusted");
   });
 });

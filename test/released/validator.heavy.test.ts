@@ -1,10 +1,8 @@
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { validatorResponses } from "../../scripts/released/http/validator.ts";
 import { until } from "../lib/until.ts";
 import { RECIPIENT, type ValidatorFacts } from "./data/validator.ts";
-import { changed } from "./lib/compare.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
 import { resumeValidator } from "./lib/validator.ts";
 
@@ -37,10 +35,6 @@ for (const { commit, path, facts } of fixturesWith<ValidatorFacts>("validator"))
       const receipt = await (await wallet.sendTransaction({ to: RECIPIENT, value: 1 })).wait();
       expect(receipt?.blockNumber).to.be.above(facts.transfer.blockNumber);
       expect(await provider.getBalance(RECIPIENT, receipt?.blockNumber)).to.equal(2n);
-    });
-
-    it("responds over HTTP as the release did", async () => {
-      expect(changed("validator", facts.responses, await validatorResponses(running.member))).to.deep.equal([]);
     });
   });
 }

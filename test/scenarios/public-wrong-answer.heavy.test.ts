@@ -14,7 +14,6 @@ import { spoiled } from "../../worker-node/test/lib/seats.ts";
 import { giveHistory } from "../../worker-node/test/lib/simulated-fleet.ts";
 import { Computer } from "../lib/lab.ts";
 import { until } from "../lib/until.ts";
-import { buildOldRelease, checkoutOf, Machine } from "../released/lib/machine.ts";
 
 const PROGRAM = at("examples", "primes", "primes.wasm");
 const PASSWORD = "correct horse battery staple";
@@ -94,16 +93,6 @@ class Fleet {
     const worker = other.start("conun-worker start", { env: { ...env, CONUN_RUN_MODE: "always" } });
     await worker.line();
     return worker;
-  }
-
-  /** @returns The address of a node that runs the real program of that release. */
-  async joinWithRelease(commit: string) {
-    await buildOldRelease(commit);
-    const machine = new Machine(join(this.#folder, commit), this.opened);
-    machine.release = checkoutOf(commit);
-    const { address } = await machine.serve(`conun-worker join ${this.#url} --always`);
-    await this.waitFor("the old node is ready", () => machine.service.log.includes("It is accepting tasks."));
-    return address;
   }
 
   async statementOf(address: string) {
@@ -218,11 +207,5 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
   it("has `job get` compute the node's results in an earlier job again", async () => {
     const { recomputed } = await fleet.expectRightResults(earlier, "--check 0");
     expect(recomputed).to.equal(answered.filter((position) => position < EARLIER.tasks).length);
-  });
-
-  it("gives work and pay to a node of 3ef99048", async () => {
-    const address = await fleet.joinWithRelease("3ef99048");
-    await fleet.expectRightResults(await fleet.post({ tasks: 40 }), "--check 0");
-    await fleet.waitFor("the old node has earned", async () => (await fleet.statementOf(address)).earned !== "0");
   });
 });

@@ -1,22 +1,19 @@
 // One market holds several kinds of data, because each recorded market costs its test a chain, a storage service and a worker.
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { coordinatorResponses } from "../../../scripts/released/http/coordinator.ts";
-import type { Responses } from "../../../scripts/released/http/transcript.ts";
-import type { Release, Running } from "../../../scripts/released/release.ts";
 import type { Statement } from "../../../worker-node/src/fleet/public/protocol.ts";
 import { mixed, mixer, mixerInput } from "../../lib/programs.ts";
 import { until } from "../../lib/until.ts";
 import type { MarketFacts } from "../lib/recorded.ts";
 import { writeImage } from "./images.ts";
 import { AS_OWNER, home, nextBlock, postedBy, request, startMarket, stopClock } from "./market.ts";
+import type { Release, Running } from "./release.ts";
 
 /** A public coordinator, and its account of its only node. */
 interface FleetFacts {
   readonly url: string;
   readonly node: string;
   readonly statement: Statement;
-  readonly responses: Responses;
 }
 
 /** How far a long run has come. */
@@ -109,7 +106,7 @@ async function earn({ release, folder, map, post }: Stage, url: string) {
   const unpaid = await post(map("unpaid", inputs, ...terms, "--window", String(UNPAID_WINDOW)));
   const statement = await statementWhen("the node has computed again", ({ pending }) => pending !== "0");
   await running.end("SIGTERM");
-  const fleet: FleetFacts = { url, node, statement, responses: await coordinatorResponses(url, node) };
+  const fleet: FleetFacts = { url, node, statement };
   return { fleet, unpaid };
 }
 

@@ -1,11 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { UsageReport } from "@conun/sdk/internal";
-import type { Responses } from "../../../scripts/released/http/transcript.ts";
-import { accessResponses } from "../../../scripts/released/http/validator.ts";
-import type { Release } from "../../../scripts/released/release.ts";
 import { pack } from "./archive.ts";
 import { home } from "./market.ts";
+import type { Release } from "./release.ts";
 import { createValidator, runValidator, saveValidator } from "./validator.ts";
 
 export interface ClosedFacts {
@@ -16,12 +14,11 @@ export interface ClosedFacts {
   /** The month of the recording, and what the administrator's report says of it. */
   readonly month: string;
   readonly usage: UsageReport["users"];
-  readonly responses: Responses;
 }
 
 /** Records a closed network's validator and the folder of a user who has posted a job. Needs geth and CometBFT. */
 export async function recordClosed(release: Release, folder: string, out: string): Promise<void> {
-  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/index.ts");
+  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/internal.ts");
   const path = await createValidator(node, join(folder, "validators"), { closed: true });
   const user = home(folder, "user", {
     "conun.toml": 'wallet = "config/wallet.json"\npassword_file = "config/password"\n',
@@ -47,9 +44,8 @@ export async function recordClosed(release: Release, folder: string, out: string
   const { jobId } = await release.run("conun", [...map, ...invited, "--no-wait", "--yes"], user);
   const month = new Date().toISOString().slice(0, 7);
   const { users } = await administer("usage", "--month", month);
-  const responses = await accessResponses(member.url, secrets.member);
   await stack.disposeAsync();
 
-  saveValidator(path, join(out, "closed"), { secrets, jobId, month, usage: users, responses });
+  saveValidator(path, join(out, "closed"), { secrets, jobId, month, usage: users });
   pack(user, join(out, "closed-user.br"));
 }

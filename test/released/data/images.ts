@@ -3,12 +3,12 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Execution } from "@conun/sdk/internal";
 import { inputRegion } from "@conun/vm";
-import type { Release } from "../../../scripts/released/release.ts";
 import { writeLayout } from "../../../sdk/src/node/containers/layout.ts";
 import { blobPath, jsonBlob, MEDIA_TYPES, memoryBlob } from "../../../sdk/src/node/images/image.ts";
 import { tarOf } from "../../../sdk/src/node/packages/tar.ts";
 import { until } from "../../lib/until.ts";
 import { pack } from "./archive.ts";
+import type { Release } from "./release.ts";
 
 export interface ImageFacts {
   /** Base 64 of the two container programs of one image. The private one has the keys of its encrypted blobs. */

@@ -1,28 +1,21 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { UsageReport } from "@conun/sdk/internal";
-import type { Responses } from "../../../scripts/released/http/transcript.ts";
-import { accessResponses } from "../../../scripts/released/http/validator.ts";
-import type { Release } from "../../../scripts/released/release.ts";
+import type { Release } from "./release.ts";
 import { saveValidator } from "./validator.ts";
 
 export interface LabFacts {
   /** The validator's URL, with the pin of its certificate. */
   readonly url: string;
-  /** The secret of the student's invitation. */
-  readonly secret: string;
   /** The job that the student ran. */
   readonly jobId: string;
   /** The month of the recording, and what the administrator's report says of it. */
   readonly month: string;
   readonly usage: UsageReport["users"];
-  readonly responses: Responses;
 }
 
 /** The first of the validator's ten ports. Tests keep it, so that the clients' files stay as they were written. */
 const LAB_PORT = 24520;
-/** The validator also answers plain HTTP on its own machine. */
-export const LAB_HTTP: string = `http://127.0.0.1:${LAB_PORT}`;
 export const START_LAB: readonly string[] = ["network", "start", "lab", "--no-index"];
 
 /** Records the home folders of a lab's server, desktop and laptop, after one job. Needs geth and CometBFT. */
@@ -47,10 +40,9 @@ export async function recordLab(release: Release, folder: string, out: string): 
   const { jobId } = await release.run("conun", map, laptop);
   await worker.end("SIGTERM");
 
-  const [url = "", secret = ""] = invitation.split("/invite/");
+  const [url = ""] = invitation.split("/invite/");
   const month = new Date().toISOString().slice(0, 7);
   const { users } = await administer("usage", "--month", month);
-  const responses = await accessResponses(LAB_HTTP, secret);
   await validator.end("SIGTERM");
-  saveValidator(folder, join(out, "lab"), { url, secret, jobId, month, usage: users, responses });
+  saveValidator(folder, join(out, "lab"), { url, jobId, month, usage: users });
 }

@@ -3,10 +3,10 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Deployment } from "@conun/contracts";
-import { FREE_PORTS, type Release, type Running } from "../../../scripts/released/release.ts";
 import { until } from "../../lib/until.ts";
 import { RECORDINGS } from "../recordings.ts";
 import { pack, packChain } from "./archive.ts";
+import { FREE_PORTS, type Release, type Running } from "./release.ts";
 
 const CHAIN_PORT = 24545;
 const RPC = `http://127.0.0.1:${CHAIN_PORT}`;

@@ -2,9 +2,9 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import type { Address, Client } from "@conun/sdk";
-import type { Release } from "../../../scripts/released/release.ts";
 import { startAnvil } from "../../lib/anvil.ts";
 import { pack, packChain } from "./archive.ts";
+import type { Release } from "./release.ts";
 
 /** Indexes of the development accounts. The first holds all CON. */
 export const ACCOUNTS = { hub: 0, customer: 1, merchant: 2 } as const;

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Release } from "../../../scripts/released/release.ts";
 import { mixed, mixer, mixerInput } from "../../lib/programs.ts";
 import { until } from "../../lib/until.ts";
 import type { MarketFacts } from "../lib/recorded.ts";
 import { happens, nextBlock, request, startMarket, stopClock } from "./market.ts";
+import type { Release } from "./release.ts";
 
 export interface PoolFacts extends MarketFacts<"privateFinished" | "privateWaiting" | "poolWaiting" | "long"> {
   /** What the long task must write, computed without the sandbox. */

@@ -1,8 +1,8 @@
 // The separate files that c4cdf50f keeps per job, written by its own functions without a chain.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Release } from "../../../scripts/released/release.ts";
 import { pack } from "./archive.ts";
+import type { Release } from "./release.ts";
 
 export const SIDECARS = {
   jobId: `0x${"ab".repeat(32)}`,

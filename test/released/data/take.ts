@@ -2,7 +2,6 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { Release } from "../../../scripts/released/release.ts";
 import { type DataKind, RECORDINGS } from "../recordings.ts";
 import { recordBusyMarket } from "./busy-market.ts";
 import { recordClosed } from "./closed.ts";
@@ -10,6 +9,7 @@ import { recordImages } from "./images.ts";
 import { recordLab } from "./lab.ts";
 import { recordPayments } from "./payments.ts";
 import { recordPool } from "./pool.ts";
+import { Release } from "./release.ts";
 import { recordSidecars } from "./sidecars.ts";
 import { recordTrustedLab } from "./trusted-lab.ts";
 import { recordValidator } from "./validator.ts";
@@ -31,7 +31,7 @@ const RECORDERS: Readonly<Record<DataKind, (release: Release, folder: string, ou
 const [checkout, ...chosen] = process.argv.slice(2);
 if (checkout === undefined) throw new Error(`usage: take.ts CHECKOUT [${Object.keys(RECORDERS).join(" | ")}]`);
 const release = new Release(resolve(checkout));
-const kinds = RECORDINGS[release.commit]?.data.filter((kind) => chosen.length === 0 || chosen.includes(kind)) ?? [];
+const kinds = RECORDINGS[release.commit]?.filter((kind) => chosen.length === 0 || chosen.includes(kind)) ?? [];
 if (kinds.length === 0 || kinds.length < chosen.length)
   throw new Error(`test/released/recordings.ts lists no such data for ${release.commit}`);
 const folder = mkdtempSync(join(tmpdir(), "conun-release-"));

@@ -2,10 +2,10 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { UsageReport } from "@conun/sdk/internal";
-import type { Release, Running } from "../../../scripts/released/release.ts";
 import { until } from "../../lib/until.ts";
 import { writeImage } from "./images.ts";
 import { START_LAB } from "./lab.ts";
+import type { Release, Running } from "./release.ts";
 import { saveValidator } from "./validator.ts";
 
 type LabJob = "counts" | "finished" | "failed" | "private" | "running" | "privateRunning";

@@ -2,17 +2,14 @@ import { globSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Member, MemberFolder } from "@conun/network-node/internal";
 import { JsonRpcProvider, Wallet } from "ethers";
-import type { Responses } from "../../../scripts/released/http/transcript.ts";
-import { validatorResponses } from "../../../scripts/released/http/validator.ts";
-import type { Release } from "../../../scripts/released/release.ts";
 import { startAnvil } from "../../lib/anvil.ts";
 import { pack } from "./archive.ts";
+import type { Release } from "./release.ts";
 
 export interface ValidatorFacts {
   /** A transfer of one wei to {@link RECIPIENT}. */
   readonly transfer: { readonly hash: string; readonly blockHash: string; readonly blockNumber: number };
   readonly object: { readonly cid: string; readonly text: string };
-  readonly responses: Record<string, Responses>;
 }
 
 export const RECIPIENT = "0x00000000000000000000000000000000000000A1";
@@ -63,9 +60,9 @@ export function saveValidator(path: string, name: string, facts: object): void {
   writeFileSync(`${name}.json`, `${JSON.stringify(facts, undefined, 2)}\n`);
 }
 
-/** Records the folder of a private network's only validator, and its HTTP responses. Needs geth and CometBFT. */
+/** Records the folder of a private network's only validator. Needs geth and CometBFT. */
 export async function recordValidator(release: Release, folder: string, out: string): Promise<void> {
-  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/index.ts");
+  const node = await release.module<typeof import("@conun/network-node/internal")>("network-node/src/internal.ts");
   const path = await createValidator(node, join(folder, "validators"));
   saveValidator(path, join(out, "validator"), await useValidator(node, path));
 }
@@ -87,6 +84,5 @@ async function useValidator(
   return {
     transfer: { hash, blockHash, blockNumber },
     object: { cid, text },
-    responses: await validatorResponses(member),
   };
 }

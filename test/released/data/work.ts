@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FREE_PORTS, type Release } from "../../../scripts/released/release.ts";
 import { pack } from "./archive.ts";
 import { happens, home, nextBlock, postedBy, request, startMarket, stopClock } from "./market.ts";
+import { FREE_PORTS, type Release } from "./release.ts";
 
 const say = (line: string) => process.stderr.write(`${line}\n`);
 

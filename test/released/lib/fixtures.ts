@@ -27,7 +27,7 @@ export function fixtureOf<Facts>(commit: string, kind: DataKind): Fixture<Facts>
 /** The recordings of one kind, of all releases that must have it. */
 export const fixturesWith = <Facts>(kind: DataKind): Fixture<Facts>[] =>
   Object.entries(RECORDINGS)
-    .filter(([, { data }]) => data.includes(kind))
+    .filter(([, kinds]) => kinds.includes(kind))
     .map(([commit]) => fixtureOf(commit, kind));
 
 /** Starts a recorded chain on a free port. @param time When it was saved, in unix seconds: its clock continues from there. */

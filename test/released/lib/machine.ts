@@ -1,25 +1,29 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
 import { withLock } from "../../../scripts/lib/lock.ts";
-import { buildCheckout } from "../../../scripts/released/checkout.ts";
+import { mustRun } from "../../../scripts/lib/run.ts";
 import { preloads } from "../../lib/preloads.ts";
 import { type Program, startCommand } from "../../lib/process.ts";
+import { RECORDINGS } from "../recordings.ts";
 
-const COMMIT = "b15f5527";
-export const checkoutOf = (commit: string): string => join(conunPaths().cache, "tests", `release-${commit}`);
-/** The checkout of the last release of 0.1.0, which docs/operate/upgrade.md also covers. */
-export const OLD = checkoutOf(COMMIT);
+export const LAST_RELEASE = Object.keys(RECORDINGS).at(-1);
+const CHECKOUT = join(conunPaths().cache, "tests", `release-${LAST_RELEASE}`);
 export const PATIENCE_SECONDS = 480;
 
-/** Builds a checkout once per machine, in place because an installation contains its own path. */
-export async function buildOldRelease(commit = COMMIT): Promise<void> {
-  const folder = checkoutOf(commit);
-  const built = join(folder, "built");
-  mkdirSync(folder, { recursive: true });
-  await withLock(`${folder}.lock.db`, async () => {
+/** Builds the last release once per machine, in place because an installation contains its own path. */
+export async function buildLastRelease(): Promise<void> {
+  const built = join(CHECKOUT, "built");
+  mkdirSync(CHECKOUT, { recursive: true });
+  await withLock(`${CHECKOUT}.lock.db`, async () => {
     if (existsSync(built)) return;
-    await buildCheckout(commit, folder);
+    const archive = join(CHECKOUT, "commit.tar");
+    await mustRun("git", ["archive", "--format=tar", "-o", archive, LAST_RELEASE]);
+    await mustRun("tar", ["-xf", archive, "-C", CHECKOUT]);
+    rmSync(archive);
+    for (const command of [["install", "--frozen-lockfile"], ["build:contracts"], ["build:app"]]) {
+      await mustRun("npx", ["-y", "pnpm@12", ...command], { cwd: CHECKOUT });
+    }
     writeFileSync(built, "");
   });
 }
@@ -27,8 +31,8 @@ export async function buildOldRelease(commit = COMMIT): Promise<void> {
 /** A computer with a shell, a home folder and one installed release. */
 export class Machine {
   /** The checkout whose commands are on the search path. */
-  release = OLD;
-  /** Its validator, worker or fleet node. */
+  release = CHECKOUT;
+  /** Its validator or worker. */
   service: Program;
   readonly folder: string;
   readonly env: Record<string, string> = {};
@@ -44,10 +48,9 @@ export class Machine {
   start(line: string, input?: string): Program {
     const env = {
       PATH: [join(this.release, "bin"), process.env.PATH].join(delimiter),
-      PYTHONPATH: join(this.release, "python/src"),
       TMPDIR: process.env.TMPDIR,
       HOME: this.folder,
-      XDG_CACHE_HOME: join(OLD, "cache", "user"),
+      XDG_CACHE_HOME: join(CHECKOUT, "cache", "user"),
       ...preloads(),
       ...this.env,
     };
@@ -61,13 +64,6 @@ export class Machine {
     const program = this.start(line);
     if ((await program.ended) !== 0) throw new Error(`${line} has failed:\n${program.out}\n${program.log}`);
     return program;
-  }
-
-  /** Runs a command that must fail. @returns Its standard error. */
-  async refused(line: string): Promise<string> {
-    const program = this.start(line);
-    if ((await program.ended) === 0) throw new Error(`${line} has succeeded:\n${program.out}\n${program.log}`);
-    return program.log;
   }
 
   async json(line: string) {
@@ -87,12 +83,8 @@ export class Machine {
   }
 
   /** The outputs in a results folder. */
-  outputs(folder: string): Buffer[] {
-    const names = readdirSync(join(this.folder, folder)).filter((name) => name.endsWith(".out"));
-    return names.sort().map((name) => readFileSync(join(this.folder, folder, name)));
-  }
-
   texts(folder: string): string[] {
-    return this.outputs(folder).map((output) => output.toString().trim());
+    const names = readdirSync(join(this.folder, folder)).filter((name) => name.endsWith(".out"));
+    return names.sort().map((name) => readFileSync(join(this.folder, folder, name), "utf8").trim());
   }
 }

@@ -11,8 +11,6 @@ export const FREE_PORTS: readonly string[] = ["storage", "app", "hub", "gateway"
   "0",
 ]);
 
-export type ScriptOf = (source: string) => string;
-
 /** A command that runs. */
 export interface Running {
   /** What it has printed so far. */
@@ -29,13 +27,10 @@ export interface Running {
 /** What a release was, in a checkout of its commit: its own commands, run by its own Node. */
 export class Release {
   readonly #checkout: string;
-  readonly #scriptOf: ScriptOf;
   readonly #running = new Set<ChildProcess>();
 
-  /** @param scriptOf Gives the file that starts a command, for the path of its source. By default it is that source. */
-  constructor(checkout: string, scriptOf: ScriptOf = (source) => join(checkout, source)) {
+  constructor(checkout: string) {
     this.#checkout = checkout;
-    this.#scriptOf = scriptOf;
   }
 
   get commit(): string {
@@ -71,7 +66,7 @@ export class Release {
     };
     const child = spawn(
       this.path("node_modules/.bin/node"),
-      ["--conditions=conun-source", this.#scriptOf(SOURCES[command]), ...args, "--output", "json"],
+      ["--conditions=conun-source", this.path(SOURCES[command]), ...args, "--output", "json"],
       { cwd: home, env, stdio: "pipe" },
     );
     child.stdin.end(input);
