@@ -3,7 +3,6 @@ import { library } from "../scripts/lib/tsup.ts";
 export default library({
   index: "src/index.ts",
   "internal/storage": "src/internal/storage.ts",
-  "internal/scripts": "src/internal/scripts.ts",
   "internal/pay": "src/internal/pay.ts",
   "internal/economy": "src/internal/economy.ts",
   "dispute/index": "src/dispute/index.ts",

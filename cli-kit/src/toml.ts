@@ -15,14 +15,15 @@ export function readToml(
   options: { readonly mustExist: boolean; readonly fail: (message: string, cause: unknown) => Error },
 ): Record<string, unknown> | undefined {
   const { mustExist, fail } = options;
-  let text: string;
+  let bytes: Uint8Array;
   try {
-    text = decodeText(readFileSync(path));
+    bytes = readFileSync(path);
   } catch (error) {
     const missing = error instanceof Error && "code" in error && error.code === "ENOENT";
     if (missing && !mustExist) return undefined;
     throw fail(`The configuration file ${path} cannot be read.`, error);
   }
+  const text = decodeText(bytes, `The configuration file ${path}`);
   try {
     return parse(text);
   } catch (error) {

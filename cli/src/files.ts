@@ -74,7 +74,7 @@ export async function writeNamed(path: string, content: Uint8Array | string): Pr
 
 /** The bearer token of a storage service, from its file. Throws CliError USAGE. */
 export async function readToken(file: string): Promise<string> {
-  const token = decodeText(await readNamed("token file", file)).trim();
+  const token = decodeText(await readNamed("token file", file), file).trim();
   if (token === "") throw cliError("USAGE", `The token file ${file} is empty.`);
   return token;
 }

@@ -4,13 +4,12 @@ import { mkdir, open as openFile, truncate, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { TaskInputs } from "@conun/sdk";
 import type { TaskInput } from "@conun/sdk/internal";
+import { splitLines } from "@conun/sdk/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { changedFileFunction } from "../../test/lib/file-faults.ts";
-import { asOnWindows } from "../../test/lib/file-names.ts";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { listInputs } from "../src/commands/job/inputs/listing.ts";
-import { pipeWarnings } from "../src/commands/job/inputs/powershell.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const PROGRAM = "program.wasm";
@@ -42,10 +41,10 @@ describe("inputs of a map", () => {
   const bytes = (input: TaskInput | undefined) => Buffer.from((input as { stdin: Uint8Array }).stdin);
 
   it("lines are what is between line breaks", async () => {
-    const line = fc.string({ unit: "grapheme" }).map((text) => text.replace(/[\r\n\u1100-\u11ff]/g, ""));
+    const line = fc.string({ unit: "grapheme" }).map((text) => text.replace(/[\r\n\0\uFEFF]/g, ""));
     const lines = fc.array(line, { minLength: 1 }).filter((found) => found.at(-1) !== "");
     await fc.assert(
-      fc.property(lines, fc.constantFrom("\n", "\r\n"), fc.boolean(), async (found, end, ended) => {
+      fc.property(lines, fc.constantFrom("\n", "\r\n", "\r"), fc.boolean(), async (found, end, ended) => {
         await writeFile(folder.path("lines"), found.join(end) + (ended ? end : ""));
         expect(await read({ lines: folder.path("lines") })).to.deep.equal(found);
       }),
@@ -77,14 +76,11 @@ describe("inputs of a map", () => {
     expect(execFileSync("sh", ["-c", 'printf 7 | "$@"', "sh", ...node], { encoding: "utf8" })).to.equal("7");
   }).timeout(60_000);
 
-  it("what PowerShell has made of braces is refused, and what it has made of Korean gets a warning", async () => {
+  it("what PowerShell has made of braces is refused", async () => {
     const command = "echo -encodedCommand MQA= -inputFormat xml -outputFormat text";
     expect((await conun(`job run --image a.oci -- ${command}`.split(" "), folder.env())).stderr).to.include(
       "in quotes",
     );
-    const warned = (text) => pipeWarnings(Buffer.from(text)).length;
-    expect(await asOnWindows(() => ["??.txt\r\n", "why?\r\n", "왜??\r\n"].map(warned))).to.eql([1, 0, 0]);
-    expect(warned("??")).to.equal(0);
   });
 
   it("text is the same however it was saved", async () => {
@@ -96,19 +92,41 @@ describe("inputs of a map", () => {
       "UTF-16, big end first": Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
       "line breaks of Windows": `${clean.join("\r\n")}\r\n`,
       "empty lines at the end": `${text}\n\n\r\n\n`,
-      "Korean in parts": text.normalize("NFD"),
     };
     for (const [what, content] of Object.entries(forms)) {
       await writeFile(folder.path("text"), content);
       expect(await read({ lines: folder.path("text") }), what).to.deep.equal(clean);
     }
-    await writeFile(folder.path("text"), Buffer.from("1\n2\n", "utf16le"));
-    expect(await read({ lines: folder.path("text") })).to.deep.equal(["1", "2"]);
-    await writeFile(folder.path("text"), Buffer.concat([Buffer.from("1\n"), Buffer.from([0xbc, 0xad, 0xbf, 0xef])])); // 서울 in EUC-KR
-    expect(await failureOf({ lines: folder.path("text") }))
-      .to.include({ code: "USAGE" })
-      .with.property("message")
-      .that.matches(/line 2 is not text in UTF-8/);
+  });
+
+  it("text keeps the code points that it was written with", async () => {
+    const lines = ["서울".normalize("NFD"), "a\u2028b", "\uFFFD"];
+    await writeFile(folder.path("text"), lines.join("\n"));
+    expect(await read({ lines: folder.path("text") })).to.deep.equal(lines);
+  });
+
+  it("text in an encoding that nothing names is refused, with the way to save it", async () => {
+    const forms = {
+      "UTF-16 without a byte order mark": Buffer.from("1\n2\n", "utf16le"),
+      "EUC-KR after many lines": Buffer.concat([Buffer.from("1\n".repeat(100_000)), Buffer.from("bcadbfef", "hex")]),
+      "half of a letter at the end": Buffer.from("1\n서").subarray(0, -1),
+    };
+    for (const [what, content] of Object.entries(forms)) {
+      await writeFile(folder.path("text"), content);
+      const { code, message, hint } = await failureOf({ lines: folder.path("text") });
+      expect(code, what).to.equal("USAGE");
+      expect(`${message} ${hint}`, what).to.match(/is not text in the encoding UTF-8\. Save it as UTF-8/);
+    }
+  });
+
+  it("lines do not depend on where the pieces of a text end", async () => {
+    const pieces = fc.array(fc.string({ unit: fc.constantFrom("a", "\r", "\n"), maxLength: 4 }));
+    await fc.assert(
+      fc.property(pieces, async (found) => {
+        const text = found.join("").replace(/[\r\n]+$/, "");
+        expect(await Array.fromAsync(splitLines(found))).to.deep.equal(text === "" ? [] : text.split(/\r\n|\r|\n/));
+      }),
+    );
   });
 
   it("a folder gives its files and those of subfolders in natural order, and leaves out what nobody put there", async () => {

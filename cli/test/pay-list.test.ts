@@ -7,7 +7,7 @@ import { conunPaths, developmentAddress, saveNetwork } from "@conun/sdk/node";
 import { getPayToken } from "@conun/sdk/pay";
 import { contentCid } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";
-import iconv from "iconv-lite";
+import { createMultibyteEncoder } from "@exodus/bytes/multi-byte.js";
 import { listen } from "../../pay-node/src/http/listen.ts";
 import { listRelay } from "../../pay-node/src/hub/list-relay.ts";
 import { scriptOf } from "../../test/lib/command.ts";
@@ -55,7 +55,9 @@ describe("conun pay list", function () {
 
   it("says what a table pays, asks, pays it once, and again under a key", async () => {
     const [kim, lee] = [somebody("kim"), somebody("lee")];
-    const path = await table(iconv.encode(`이름;지갑 주소;금액\r\n김;${kim};1,5\r\n=1+1;${lee};2\r\n`, "cp949"));
+    const path = await table(
+      createMultibyteEncoder("euc-kr")(`이름;지갑 주소;금액\r\n김;${kim};1,5\r\n=1+1;${lee};2\r\n`),
+    );
     match((await run("send", path)).stderr, /--encoding cp949/);
     const send = ["send", path, "--encoding", "cp949"];
     match(

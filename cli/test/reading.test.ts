@@ -242,13 +242,13 @@ describe("files of inputs as people and programs write them", () => {
 
     it("an encoding is named, and cp949 has all its syllables", async () => {
       const korean = Buffer.from("b5b5bdc30abcadbfef0a8c630a", "hex");
-      expect(await refusal(table(korean))).to.match(/line 1 is not text in UTF-8.* give --encoding cp949/);
+      expect(await refusal(table(korean))).to.match(/is not text in the encoding UTF-8.* --encoding cp949/);
       expect((await table(korean, { encoding: "cp949" })).tasks).to.deep.equal(["서울", "똠"]);
       const bare = Buffer.from("도시\r\nSeoul\r\n", "utf16le");
       expect((await table(bare, { encoding: "utf-16" })).tasks).to.deep.equal(["Seoul"]);
       expect((await table("\uFEFF도시\n서울", { encoding: "cp949" })).tasks).to.deep.equal(["서울"]);
       const cut = Buffer.from("610abc", "hex");
-      expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/line 2 is not text in cp949/);
+      expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/is not text in the encoding EUC-KR/);
       expect(await refusal(table("a\n1", { encoding: "korean!!1" }))).to.match(/is not a known encoding/);
     });
   });

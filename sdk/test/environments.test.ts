@@ -40,7 +40,7 @@ variables:
 chanels:
 prefix: C:\\envs\\lab`;
     const beside = { "own/noarch/repodata.json": "{}", "more.txt": "idna" };
-    const found = await read(Buffer.from(text.replaceAll("\n", "\r\n"), "utf16le"), beside);
+    const found = await read(Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le"), beside);
     const own = pathToFileURL(join(found.folder, "own")).href;
     expect(found.conda).to.eql(["_openmp_mutex=4.5=2_gnu", `${own}::tool >=1`]);
     expect(found.listed.map(({ text }) => text)).to.eql(["six==1.16.0", "idna"]);

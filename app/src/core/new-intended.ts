@@ -1,4 +1,4 @@
-import type { LikelySecret } from "@conun/sdk/internal/scripts";
+import type { LikelySecret } from "@conun/sdk/internal";
 import type { Brought, Draft } from "./new-draft.ts";
 
 /** Whether the user has confirmed each finding. Until then, nothing is uploaded. */

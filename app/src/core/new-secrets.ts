@@ -1,4 +1,4 @@
-import type { LikelySecret } from "@conun/sdk/internal/scripts";
+import type { LikelySecret } from "@conun/sdk/internal";
 import { SCANNED_BYTES, SecretScan } from "@conun/sdk/scripts";
 import type { Draft, Inputs } from "./new-draft.ts";
 

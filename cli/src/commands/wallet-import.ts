@@ -23,7 +23,7 @@ interface Imported {
 export async function walletImport(context: Context): Promise<void> {
   const text = process.stdin.isTTY
     ? ((await atTerminal(context, (ask) => ask("Private key, mnemonic or keystore"))) ?? "")
-    : decodeText(await readStandardInput(context.signal));
+    : decodeText(await readStandardInput(context.signal), "Standard input");
   const { key, password } = (await fromKeystore(context, text)) ?? {
     key: keyOf(text.trim()),
     password: newPasswordSources(context),

@@ -1,5 +1,5 @@
 import { addAbortSignal, type Readable } from "node:stream";
-import { decodeText } from "../scripts/text.ts";
+import { searchableText } from "../scripts/text.ts";
 
 /** No invitation or join code is longer. */
 const MOST_CHARACTERS = 8192;
@@ -10,7 +10,7 @@ export async function firstLine(stream: Readable, signal: AbortSignal): Promise<
   let text = "";
   for await (const part of addAbortSignal(signal, stream)) {
     parts.push(Buffer.from(part));
-    text = decodeText(Buffer.concat(parts));
+    text = searchableText(Buffer.concat(parts));
     if (text.includes("\n") || text.length > MOST_CHARACTERS) break;
   }
   return text.split("\n", 1)[0] as string;

@@ -99,7 +99,7 @@ async function readKeystore(path: string): Promise<Keystore> {
     if (cause.code !== "ENOENT") throw cause;
     throw failure("KEYSTORE_MISSING", `There is no keystore at ${path}.`, { cause });
   });
-  const keystore = parseKeystore(decodeText(bytes));
+  const keystore = parseKeystore(decodeText(bytes, path));
   if (keystore === undefined) throw failure("KEYSTORE_INVALID", `${path} is not a version 3 JSON keystore.`);
   return keystore;
 }

@@ -145,7 +145,7 @@ function deploymentIn(value: unknown, path: string): Deployment {
 
 async function readJson(path: string, required: boolean): Promise<unknown> {
   try {
-    return JSON.parse(decodeText(await readFile(path)));
+    return JSON.parse(decodeText(await readFile(path), path));
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (!required && code === "ENOENT") return undefined;

@@ -140,7 +140,7 @@ async function sourceOf(
   bundle: ScriptOptions["bundle"],
 ): Promise<Omit<Bundle, "text"> & { readonly source: Uint8Array }> {
   if (language === "python" && encodingOf(bytes) === "utf-8") return { source: bytes };
-  const text = decodeText(bytes);
+  const text = decodeText(bytes, name);
   if (language !== "javascript") return { source: new TextEncoder().encode(text) };
   const { text: whole, ...rest }: Bundle = bundle === undefined ? { text } : await bundle(name, text);
   // What was bundled has no types left.

@@ -1,6 +1,6 @@
 import { SCIENCE } from "./engines.ts";
 import { type PythonImport, pythonImports } from "./python-imports.ts";
-import { decodeText } from "./text.ts";
+import { searchableText } from "./text.ts";
 
 /** What a script in Python needs of its engine. */
 export interface PythonNeeds {
@@ -57,7 +57,7 @@ export function foreignImports(
     "",
     ...[...modules.keys(), ...(packages?.files.keys() ?? []), ...[...data].filter(isCode)].map(nameOf),
   ]);
-  const all = [source, ...modules.values()].flatMap((bytes) => pythonImports(decodeText(bytes)));
+  const all = [source, ...modules.values()].flatMap((bytes) => pythonImports(searchableText(bytes)));
   return [...all, ...(packages?.imports ?? [])].filter(({ module }) => !own.has(rootOf(module)));
 }
 

@@ -24,7 +24,7 @@ export function withSettings(text: string, settings: Settings): string {
 
 /** Changes values in a configuration file, which is created if it is missing. A running worker needs a restart. */
 export async function changeConfig(path: string, settings: Settings): Promise<void> {
-  const text = decodeText((await readIfThere(path)) ?? new Uint8Array());
+  const text = decodeText((await readIfThere(path)) ?? new Uint8Array(), path);
   await writeWhole(path, Buffer.from(withSettings(text, settings)));
 }
 

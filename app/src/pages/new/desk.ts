@@ -1,5 +1,5 @@
 import type { Estimate } from "@conun/sdk";
-import type { LikelySecret } from "@conun/sdk/internal/scripts";
+import type { LikelySecret } from "@conun/sdk/internal";
 import { effect, signal } from "@preact/signals";
 import { type Brought, type Draft, mergeFiles, withoutPreset } from "../../core/new-draft.ts";
 import type { Seen } from "../../core/new-inputs.ts";

@@ -1,6 +1,5 @@
 import type { Address, Estimate, JobSpec, PreparedRepost } from "@conun/sdk";
-import type { RowForm, TableProblem } from "@conun/sdk/internal";
-import type { LikelySecret, Missing } from "@conun/sdk/internal/scripts";
+import type { LikelySecret, Missing, RowForm, TableProblem } from "@conun/sdk/internal";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import type { Draft, Setting } from "../../core/new-draft.ts";
 import type { ScriptFailure } from "../../core/new-failure.ts";

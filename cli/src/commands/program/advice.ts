@@ -1,4 +1,4 @@
-import type { Missing } from "@conun/sdk/internal/scripts";
+import type { Missing } from "@conun/sdk/internal";
 import { missingIn, SCIENCE } from "@conun/sdk/scripts";
 
 const NATIVE = "run a Python script in a pool with --native (native=True): see docs/guides/containers.md.";

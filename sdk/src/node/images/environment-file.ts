@@ -52,12 +52,19 @@ export const unlessListed = ({ conda }: Environment, spec: string): string[] =>
 
 /** @throws ConunError `IMAGE_BUILD_FAILED`; `REQUIREMENTS_UNMET` for a file that the pip section includes. */
 export async function readEnvironmentFile(path: string, options: TargetedOptions): Promise<Environment> {
-  const text = await readFile(path).then(decodeText, (cause: unknown) => {
-    throw failure("IMAGE_BUILD_FAILED", `The environment file ${path.replace(/^(\w+=).*/s, "$1...")} cannot be read.`, {
-      cause,
-      hint: "Name a conda environment.yml; `conda env export` writes one. Variables belong in its section `variables`.",
-    });
-  });
+  const text = await readFile(path).then(
+    (bytes) => decodeText(bytes, path),
+    (cause: unknown) => {
+      throw failure(
+        "IMAGE_BUILD_FAILED",
+        `The environment file ${path.replace(/^(\w+=).*/s, "$1...")} cannot be read.`,
+        {
+          cause,
+          hint: "Name a conda environment.yml; `conda env export` writes one. Variables belong in its section `variables`.",
+        },
+      );
+    },
+  );
   const folder = dirname(resolve(path));
   const parsed = await parseFile(text, folder).catch((error: Error) => {
     const why = error instanceof z.core.$ZodError ? z.prettifyError(error) : error.message;

@@ -1,7 +1,7 @@
 // The paths that a script names in its text. They decide where tasks find the sent files, and show which files are missing.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, parse, posix } from "node:path";
-import { decodeText } from "../../scripts/text.ts";
+import { searchableText } from "../../scripts/text.ts";
 import { isInside } from "../upload/paths.ts";
 
 const LITERAL = /#.*|(["'])((?:\\.|(?!\1)[^\\])*)\1/g;
@@ -44,12 +44,12 @@ export interface ScriptText {
 /** @param sources The script and its modules, by their names. */
 export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): ScriptText {
   const own = [...sources].filter(([name]) => !name.startsWith(CLIENT_PACKAGE));
-  const lines = own.flatMap(([, bytes]) => decodeText(bytes).split("\n"));
+  const lines = own.flatMap(([, bytes]) => searchableText(bytes).split("\n"));
   const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
   const inPaths = new Set(lines.filter((line) => USING_PATH.test(line)).flatMap((line) => line.split(/[^\w.]+/)));
   const paths = [
     ...lines.flatMap((line) => pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " "))),
-    ...own.flatMap(([name, bytes]) => pathsBeside(name, decodeText(bytes))),
+    ...own.flatMap(([name, bytes]) => pathsBeside(name, searchableText(bytes))),
   ];
   if (has(PLOTTING)) paths.push({ path: "matplotlibrc", isWritten: false, mayBeFolder: false });
   const searchedFolders = has(IMPORTING) ? [...new Set(own.map(([name]) => posix.dirname(name)))] : [];

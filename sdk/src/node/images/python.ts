@@ -2,7 +2,7 @@
 import { basename, dirname } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
-import { decodeText, encodingOf } from "../../scripts/text.ts";
+import { decodeText, encodingOf, searchableText } from "../../scripts/text.ts";
 import type { LayerEntries } from "../packages/entries.ts";
 import {
   findDeclaration,
@@ -33,8 +33,9 @@ import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts"
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildPythonImage(path: string, options: TargetedOptions): Promise<LocalImage> {
   const bytes = await readScript(path);
-  const environment = await environmentOf(path, decodeText(bytes), options);
-  const reuse = await reuseOf(path, decodeText(bytes));
+  const source = searchableText(bytes);
+  const environment = await environmentOf(path, source, options);
+  const reuse = await reuseOf(path, source);
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
   await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
@@ -43,7 +44,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
     new Map([[basename(path), bytes], ...modules]),
     options,
   );
-  const models = await modelLayers(options, await findDeclaration(path, decodeText(bytes)));
+  const models = await modelLayers(options, await findDeclaration(path, source));
 
   const base = await baseOf(environment, options);
   const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
@@ -56,7 +57,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
     ]),
   );
   const sent = withoutHeaderSecrets(bytes);
-  entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
+  entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent, path)));
   entries.set(SITE_CUSTOMIZE, textEntry(SCRIPT_STARTUP));
   // Python reads only UTF-8, which the original may not be.
   const place = encodingOf(sent) === "utf-8" ? amongFiles : undefined;

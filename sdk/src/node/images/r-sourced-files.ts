@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, posix, resolve } from "node:path";
-import { decodeText } from "../../scripts/text.ts";
+import { decodeText, encodingOf, searchableText } from "../../scripts/text.ts";
 import { warn } from "../requirements/differences.ts";
 import { localPathOf, type SentPlace, sentPlaces } from "../upload/places.ts";
 import type { ContainerOptions } from "./options.ts";
@@ -74,7 +74,7 @@ export async function sourcesOf(script: string, options: ContainerOptions): Prom
       );
     }
     if (!computesSource) continue;
-    const named = filesNamedIn(decodeText(bytes), name, folder);
+    const named = filesNamedIn(searchableText(bytes), name, folder);
     for (const place of named) if (!(await followGiven(place.name))) await follow(place, true);
     computing.set(name, named);
   }
@@ -102,9 +102,8 @@ function describeReplaced(name: string, { path }: Source, files: readonly SentPl
 
 /** R cannot parse the byte order mark that some editors write. */
 function sourceOf(path: string, bytes: Uint8Array): Source {
-  const text = decodeText(bytes);
-  const hasMark = /^(efbbbf|fffe|feff)/.test(Buffer.from(bytes.subarray(0, 3)).toString("hex"));
-  return { ...needsOf(text), path, bytes: hasMark ? Buffer.from(text) : bytes };
+  const hasMark = encodingOf(bytes, "unmarked") !== "unmarked";
+  return { ...needsOf(searchableText(bytes)), path, bytes: hasMark ? Buffer.from(decodeText(bytes, path)) : bytes };
 }
 
 const isOutside = (name: string): boolean => isAbsolute(name) || /^~/.test(name) || name.split(/[/\\]/).includes("..");

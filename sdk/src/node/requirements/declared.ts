@@ -4,7 +4,7 @@ import { readFile, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { failure } from "../../errors/failure.ts";
-import { decodeText } from "../../scripts/text.ts";
+import { decodeText, searchableText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 
 export interface Declaration {
@@ -60,7 +60,7 @@ export const withVariables = (text: string): string =>
 
 /** A script as workers get it. Only this machine needs the credentials of the indexes in its header. */
 export function withoutHeaderSecrets(script: Uint8Array): Uint8Array {
-  const text = decodeText(script);
+  const text = searchableText(script);
   const cleaned = text.replace(LOOSE_HEADER, withoutSecrets);
   return cleaned === text ? script : new TextEncoder().encode(cleaned);
 }
@@ -160,6 +160,9 @@ function localPathOf(place: string, folder: string): string | undefined {
 }
 
 const textAt = (path: string): Promise<string> =>
-  readFile(path).then(decodeText, (cause: unknown) => {
-    throw failure("REQUIREMENTS_UNMET", `${path} cannot be read.`, { cause, hint: "Name an existing file." });
-  });
+  readFile(path).then(
+    (bytes) => decodeText(bytes, path),
+    (cause: unknown) => {
+      throw failure("REQUIREMENTS_UNMET", `${path} cannot be read.`, { cause, hint: "Name an existing file." });
+    },
+  );

@@ -2,7 +2,7 @@
 import { ENGINES } from "../../scripts/engines.ts";
 import { type PythonImport, pythonImports } from "../../scripts/python-imports.ts";
 import { type PythonPackages, rootOf } from "../../scripts/python-needs.ts";
-import { decodeText } from "../../scripts/text.ts";
+import { searchableText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { pythonPaths } from "../scripts/modules.ts";
 import { type Declaration, namesIn, normalized, type Requirement, type Requirements } from "./declared.ts";
@@ -168,7 +168,7 @@ function importsWithin(
   const found: PythonImport[] = [];
   for (const path of paths) {
     const bytes = files.get(path);
-    const all = bytes === undefined ? [] : pythonImports(decodeText(bytes));
+    const all = bytes === undefined ? [] : pythonImports(searchableText(bytes));
     const followed = all.filter(({ place }) => which === "all" || place === "top");
     found.push(...followed);
     for (const next of pythonPaths(followed, path)) paths.add(next);

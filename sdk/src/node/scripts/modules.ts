@@ -3,7 +3,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { type PythonImport, pythonImports } from "../../scripts/python-imports.ts";
-import { decodeText } from "../../scripts/text.ts";
+import { searchableText } from "../../scripts/text.ts";
 
 /** Paths below the script's folder that a file may import, with `/` between names. @param path That of the file itself. */
 type Imports = (text: string, path: string) => readonly string[];
@@ -60,7 +60,7 @@ export async function modulesBeside(
   const modules = new Map<string, Uint8Array>();
   const importsOf = IMPORTS[script.language];
   if (importsOf === undefined) return modules;
-  const text = decodeText(script.bytes);
+  const text = searchableText(script.bytes);
   const setsPath = /\bsys\.path\b/.test(text);
   const wanted = new Set(importsOf(text, "script"));
   for (const name of wanted) {
@@ -72,7 +72,7 @@ export async function modulesBeside(
     if (script.language === "python" && !(await hasExactCase(dirname(script.path), name))) continue;
     const bytes = await readFile(path);
     modules.set(name, bytes);
-    for (const next of importsOf(decodeText(bytes), name)) wanted.add(next);
+    for (const next of importsOf(searchableText(bytes), name)) wanted.add(next);
   }
   return modules;
 }

@@ -10,7 +10,7 @@ import { PYTHON_312 } from "../../scripts/engines.ts";
 import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf, type ScriptOptions } from "../../scripts/program.ts";
 import { foreignImports, type PythonPackages } from "../../scripts/python-needs.ts";
-import { decodeText } from "../../scripts/text.ts";
+import { searchableText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { isQuickToPin, pinCached } from "../pin-cached.ts";
 import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
@@ -109,7 +109,7 @@ async function requiredBy(
   const { requirements } = options;
   if (requirements === false) return undefined;
   const declared = await (requirements === undefined
-    ? reviewDeclaration(path ?? NAMES.python, decodeText(script), options)
+    ? reviewDeclaration(path ?? NAMES.python, searchableText(script), options)
     : reviewDeclaration(requirements, undefined, options));
   if (declared === undefined || (declared.isImplicit && (requirements ?? path) === undefined)) return undefined;
   const { packagesFor } = await import("../requirements/packages.ts");

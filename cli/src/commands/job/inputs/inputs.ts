@@ -15,7 +15,6 @@ import { FolderFiles } from "./folder.ts";
 import { readJson } from "./jsonl.ts";
 import { listInputs } from "./listing.ts";
 import { placeOf } from "./place.ts";
-import { pipeWarnings } from "./powershell.ts";
 import { type InputRows, type Reading, readLines, type Text } from "./reading.ts";
 import { textLines, textName } from "./text.ts";
 import { openText } from "./text-file.ts";
@@ -163,7 +162,7 @@ async function byEnding(source: InputSource): Promise<InputSource> {
 
 async function open(source: InputSource, options: OpenInputsOptions): Promise<Opened> {
   const { out, join, allowsFiles = false, signal } = options;
-  await requireFitting(source);
+  requireFitting(source);
   const { excludeFiles, baseFolder } = source;
   const upload = { excludeFiles, baseFolder, allowSecret: options.allowSecret, outputs: [out, join], signal };
   const folder = source.folder ?? source.inputs;
@@ -198,11 +197,9 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
     const isAllowed = name !== "-" && new Selection(upload).allows(name);
     // A private key spans several lines, and so several inputs.
     if (!isAllowed) requireNoSecretInput(head, options, () => textName(name));
-    const ofPipe = name === "-" ? pipeWarnings(head) : [];
     return {
       ...reading,
       origin: { kind, folder: file.folder },
-      notes: () => [...reading.notes(), ...ofPipe],
       isAllowed,
       place: `${kind} ${file.place}`,
       nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
@@ -230,22 +227,15 @@ function textOf(source: InputSource, options: OpenInputsOptions): readonly [Text
 }
 
 /** Throws CliError USAGE for an option that would do nothing to such inputs. */
-async function requireFitting({
-  folder,
-  inputs,
-  csv,
-  encoding,
-  rows,
-  headerLine,
-  allRows,
-}: InputSource): Promise<void> {
+function requireFitting({ folder, inputs, csv, encoding, rows, headerLine, allRows }: InputSource): void {
   if (csv === undefined && (rows ?? headerLine ?? allRows) !== undefined) {
     throw cliError("USAGE", "--rows, --header-line and --all-rows apply only to tables.", {
       hint: "Give a table with --csv.",
     });
   }
   if (encoding === undefined) return;
-  if ((folder ?? inputs) === undefined) return requireEncoding(encoding);
+  requireEncoding(encoding);
+  if ((folder ?? inputs) === undefined) return;
   throw cliError(
     "USAGE",
     "--encoding applies only to --lines, --csv and --jsonl: files in a folder are passed byte for byte.",

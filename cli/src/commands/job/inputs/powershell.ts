@@ -1,5 +1,4 @@
 /** What PowerShell changes, without a word, before this program gets it. */
-import { isAscii } from "node:buffer";
 import { cliError } from "../../../errors.ts";
 
 /** PowerShell takes a word in braces for a script block, and passes these options in its place. */
@@ -12,12 +11,4 @@ export function refuseScriptBlock(command: readonly string[]): void {
   throw cliError("USAGE", "PowerShell has replaced the braces in the command with -encodedCommand.", {
     hint: "Put each placeholder in quotes, as in '{}'.",
   });
-}
-
-/** Windows PowerShell 5 pipes text as ASCII, with `?` for every other letter. @param start Of standard input. */
-export function pipeWarnings(start: Uint8Array): string[] {
-  if (process.platform !== "win32" || !isAscii(start) || !Buffer.from(start).includes("??")) return [];
-  return [
-    "warning: standard input contains ??, and Windows PowerShell's pipes replace letters such as 한 and é with ?. Name a file instead, or first run: $OutputEncoding = [Text.UTF8Encoding]::new()",
-  ];
 }

@@ -10,7 +10,6 @@ import { uploadOptionsOf } from "../../program/upload-options.ts";
 import type { CommandOptions } from "../placeholders/command.ts";
 import { isLargeInput } from "./folder.ts";
 import type { MapInputs } from "./inputs.ts";
-import { pipeWarnings } from "./powershell.ts";
 
 /** Its content identifies it, because it may come from a pipe. That of a large file is hashed when it is staged. */
 export async function singleInput(
@@ -37,7 +36,7 @@ export async function singleInput(
     chunkTasks: 1,
     rows: { columns: ["input"], read: () => [[basename(file)]] },
     origin: { kind: isFile ? "files" : "stdin", folder: dirname(file) },
-    notes: stdin && file === "-" ? pipeWarnings(stdin) : [],
+    notes: [],
     place: `run ${digest}`,
     stamp: () => digest,
     close: async () => undefined,

@@ -1,14 +1,11 @@
-import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
-import { createInterface } from "node:readline";
-import { Readable } from "node:stream";
+import { decodeWith, splitLines, wrongEncoding } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
-import { type Decode, decoderFor, encodingAdvice } from "./encoding.ts";
+import { decoderFor } from "./encoding.ts";
 import { unreadable } from "./place.ts";
 
-/** A Korean syllable in parts, as macOS writes names. */
-const SYLLABLE = /[\u1100-\u1112][\u1161-\u1175][\u11a8-\u11c2]?/g;
-const utf8 = new TextDecoder();
+const SAVING_HINT =
+  'Save it as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding cp949, cp1252 or utf-16. For binary data, use one file per task (--inputs).';
 
 export interface LinesOptions {
   /** What messages call the file; `-` is our own standard input. */
@@ -22,64 +19,38 @@ export interface LinesOptions {
 export const textName = (name: string): string => (name === "-" ? "Standard input" : name);
 
 /**
- * The lines of a text, without their line breaks, as they would be in a clean file: whatever encoding it was saved in,
- * Korean letters in their composed form, no empty lines at the end.
+ * The lines of a text file, without their line breaks and without the empty ones at its end.
  *
- * @throws CliError INPUTS_UNREADABLE, INPUTS_EMPTY, USAGE naming a line that is no text; the signal's reason.
+ * @throws CliError INPUTS_UNREADABLE, INPUTS_EMPTY, USAGE for a file in another encoding; the signal's reason.
  */
-export async function* textLines(path: string, { name, encoding, signal }: LinesOptions): AsyncGenerator<string> {
-  signal?.throwIfAborted();
-  const source = createReadStream(path);
-  const input = Readable.from(bytesOf(source, encoding));
-  let number = 0;
-  let empty = 0;
-  let count = 0;
-  let refused: Buffer | undefined;
-  try {
-    const options = { crlfDelay: Number.POSITIVE_INFINITY, ...(signal === undefined ? {} : { signal }) };
-    for await (const raw of createInterface({ input, ...options })) {
-      number++;
-      const bytes = Buffer.from(raw, "latin1");
-      if (!isUtf8(bytes) || (encoding !== undefined && bytes.includes("\uFFFD"))) {
-        refused = bytes;
-        break;
-      }
-      const line = utf8.decode(bytes).replace(SYLLABLE, (parts) => parts.normalize());
-      if (line === "") empty++;
-      else {
-        for (; empty > 0; empty--, count++) yield "";
-        yield line;
-        count++;
-      }
-    }
-  } catch (cause) {
-    throw unreadable("file", name, cause);
-  } finally {
-    source.destroy();
+export async function* textLines(path: string, options: LinesOptions): AsyncGenerator<string> {
+  const { name, signal } = options;
+  let isEmpty = true;
+  for await (const line of splitLines(piecesOf(path, options))) {
+    signal?.throwIfAborted();
+    isEmpty = false;
+    yield line;
   }
-  signal?.throwIfAborted(); // it closes what is read, which looks like the end
-  if (refused !== undefined) {
-    const hint =
-      encoding === undefined ? await encodingAdvice(refused) : "Give another --encoding, or omit it for UTF-8.";
-    throw cliError("USAGE", `${textName(name)}, line ${number} is not text in ${encoding ?? "UTF-8"}.`, { hint });
-  }
-  if (count === 0) {
-    throw cliError("INPUTS_EMPTY", name === "-" ? "Standard input is empty." : `The file ${name} is empty.`);
-  }
+  if (isEmpty) throw cliError("INPUTS_EMPTY", name === "-" ? "Standard input is empty." : `The file ${name} is empty.`);
 }
 
-/** UTF-8, each byte as one character, so that lines can be told before they are known to be text. */
-async function* bytesOf(source: Readable, encoding: string | undefined): AsyncGenerator<string> {
-  let decode: Decode | undefined;
-  let begun = false;
+async function* piecesOf(path: string, options: LinesOptions): AsyncGenerator<string> {
+  let decoder: TextDecoder | undefined;
+  const decode = (chunk: Uint8Array, stream: boolean): string => {
+    decoder ??= decoderFor(chunk, options.encoding);
+    const text = decodeWith(decoder, chunk, { stream });
+    if (text !== undefined) return text;
+    throw cliError("USAGE", wrongEncoding(textName(options.name), decoder.encoding), { hint: SAVING_HINT });
+  };
+  for await (const chunk of chunksOf(path, options)) yield decode(chunk, true);
+  yield decode(new Uint8Array(), false);
+}
+
+async function* chunksOf(path: string, { name, signal }: LinesOptions): AsyncGenerator<Uint8Array> {
   try {
-    for await (const chunk of source as AsyncIterable<Buffer>) {
-      if (!begun) decode = await decoderFor(chunk, encoding);
-      begun = true;
-      yield (decode === undefined ? chunk : Buffer.from(decode(chunk))).toString("latin1");
-    }
-    if (decode !== undefined) yield Buffer.from(decode()).toString("latin1");
-  } catch (error) {
-    if (source.errored !== null) throw error; // else nobody wants the rest
+    yield* createReadStream(path, { signal });
+  } catch (cause) {
+    signal?.throwIfAborted();
+    throw unreadable("file", name, cause);
   }
 }

@@ -22,7 +22,7 @@ export interface Options {
 async function readText(what: string, path: string): Promise<string> {
   const { size } = await stat(path).catch(() => ({ size: 0 }));
   if (size > MOST_FILE_BYTES) throw cliError("USAGE", `The ${what} ${path} has more than ${MOST_FILE_BYTES} bytes.`);
-  return decodeText(await readNamed(what, path));
+  return decodeText(await readNamed(what, path), path);
 }
 
 async function readTakeover({ out }: Context, path: string): Promise<Takeover> {

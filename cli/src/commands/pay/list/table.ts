@@ -27,7 +27,7 @@ export async function readTableFile(
       hint: 'Save it as "CSV UTF-8", and give that file.',
     });
   }
-  if (encoding !== undefined) await requireEncoding(encoding);
+  if (encoding !== undefined) requireEncoding(encoding);
   const text = await openText(name, signal);
   try {
     return await readPayTable(client, () => textLines(text.path, { name, encoding, signal }), {

@@ -40,7 +40,7 @@ function listReader({ out }: Context, door: Door, path: string | undefined): () 
   return async () => {
     if (path === undefined) return;
     try {
-      const text = decodeText(await readFile(path));
+      const text = decodeText(await readFile(path), path);
       if (text !== known) out.note(`refunded tickets of this event: ${await door.refuse(JSON.parse(text))}`);
       known = text;
     } catch (cause) {
