@@ -63,7 +63,6 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
   "operate/deployment": ["test/contracts/public-deployment.heavy.test.ts"],
   "operate/desktop": [browser("worker-page")],
-  "operate/earlier-results": ["test/released/trusted-lab.heavy.test.ts"],
   "operate/earnings": ["worker-node/test/cli.test.ts"],
   "operate/fleet": ["worker-node/test/fleet/fleet.test.ts", "worker-node/test/commands/seat.test.ts"],
   "operate/home": ["worker-node/test/idle/worker.test.ts"],
@@ -81,6 +80,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "operate/upgrade": [
     "test/released/closed.heavy.test.ts",
     "test/released/lab.heavy.test.ts",
+    "test/released/trusted-lab.heavy.test.ts",
     "worker-node/test/installation/update.heavy.test.ts",
   ],
   "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
