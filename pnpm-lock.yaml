@@ -320,6 +320,12 @@ importers:
       log-update:
         specifier: 8.0.0
         version: 8.0.0
+      p-retry:
+        specifier: 9.0.0
+        version: 9.0.0
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       papaparse:
         specifier: 5.7.2
         version: 5.7.2
@@ -429,12 +435,18 @@ importers:
       ethers:
         specifier: 6.18.0
         version: 6.18.0
+      lru-cache:
+        specifier: 11.6.12
+        version: 11.6.12
       modern-tar:
         specifier: 0.8.7
         version: 0.8.7
       p-limit:
         specifier: 7.3.3
         version: 7.3.3
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
@@ -484,6 +496,9 @@ importers:
       hono:
         specifier: 5.0.9
         version: 5.0.9
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       qr:
         specifier: 0.7.3
         version: 0.7.3
@@ -527,6 +542,12 @@ importers:
       '@noble/hashes':
         specifier: 2.5.1
         version: 2.5.1
+      '@openpgp/unbzip2-stream':
+        specifier: 2.1.0
+        version: 2.1.0
+      '@renovatebot/pep440':
+        specifier: 6.0.1
+        version: 6.0.1
       '@scure/base':
         specifier: 2.5.1
         version: 2.5.1
@@ -542,6 +563,9 @@ importers:
       https-proxy-agent:
         specifier: 9.1.2
         version: 9.1.2(supports-color@10.2.2)
+      lru-cache:
+        specifier: 11.6.12
+        version: 11.6.12
       modern-tar:
         specifier: 0.8.7
         version: 0.8.7
@@ -551,6 +575,12 @@ importers:
       p-limit:
         specifier: 7.3.3
         version: 7.3.3
+      p-retry:
+        specifier: 9.0.0
+        version: 9.0.0
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       papaparse:
         specifier: 5.7.2
         version: 5.7.2
@@ -609,12 +639,18 @@ importers:
       hono:
         specifier: 5.0.9
         version: 5.0.9
+      lru-cache:
+        specifier: 11.6.12
+        version: 11.6.12
       multiformats:
         specifier: 14.0.8
         version: 14.0.8
       p-limit:
         specifier: 7.3.3
         version: 7.3.3
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       zod:
         specifier: 4.7.3
         version: 4.7.3
@@ -757,9 +793,15 @@ importers:
       fflate:
         specifier: 0.8.4
         version: 0.8.4
+      lru-cache:
+        specifier: 11.6.12
+        version: 11.6.12
       p-queue:
         specifier: 10.0.0
         version: 10.0.0
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -2016,6 +2058,9 @@ packages:
     resolution: {integrity: sha512-E7l+/NTjddOi32Q9G1CWzEtuh0EwNylVHfTRlFxlZD50v1oBqBpziWh+Dzz6oAIe4ee5U7EUc7lP22aLxpW3vA==}
     engines: {node: '>=18.0.0'}
 
+  '@openpgp/unbzip2-stream@2.1.0':
+    resolution: {integrity: sha512-LU/0tGMM5B2rszFsgl3mD5Vb0TAg+dOTYOvgXz95RWCtlItF9yoA5fkJVcjkMd9Q0Jx0m6Gs1hZv6XXdQxVKkQ==}
+
   '@opentelemetry/api@1.10.0':
     resolution: {integrity: sha512-lMkyes8iHrG+mk6WH7X70MdCLI2RS0FwNBY1PyQ8UemaijE2m5mv5A0Niy3HtbYTFrgkUEQjFMXmSAk2hQDuPQ==}
     engines: {node: '>=8.0.0'}
@@ -2115,6 +2160,10 @@ packages:
   '@publint/pack@0.1.7':
     resolution: {integrity: sha512-4EDEmvxWtgsCnnVeBvtFIFZtUhPPt1+bA9JrSwU4Sa//6oKtzCSlGGXYJr44OD9aGISymbieJ4mCKHUygUDU+g==}
     engines: {node: '>=18'}
+
+  '@renovatebot/pep440@6.0.1':
+    resolution: {integrity: sha512-+pt8ngwl68ZqsTp5nhNwx3XxgfD+BIL+0tsH9vkEEFzrF5X0B//O7Vd1VInhwmcCjwOMNptjaL9HBA84++ZPrw==}
+    engines: {node: '>=24.10.0', pnpm: '>=10.0.0'}
 
   '@rescript/std@9.0.0':
     resolution: {integrity: sha512-zGzFsgtZ44mgL4Xef2gOy1hrRVdrs9mcxCOOKZrIPsmbZW14yTkaF591GXxpQvjXiHtgZ/iA9qLyWH6oSReIxQ==}
@@ -4354,8 +4403,8 @@ packages:
   lru-cache@10.4.3:
     resolution: {integrity: sha512-JNAzZcXrCt42VGLuYz0zfAzDfAvJWW6AfYlDBQyDV5DClI2m5sAmK+OIO7s59XfsRsWHp02jAJrRadPRGTt6SQ==}
 
-  lru-cache@11.5.3:
-    resolution: {integrity: sha512-U4N8FgzmWxc8k1VH8Kr6lQg18U7Fjvby6wXHVRX/ZZ7IwWbRMgrRbP0Wrb5q5NVinryp4SQampHKdvtecItxUg==}
+  lru-cache@11.6.12:
+    resolution: {integrity: sha512-PiUC81tV7TwirRvX2PBnfYhPUPx1W8avduNrjJbDONu7dRjd7D5/834l/+D1iPy04hQ0ZgL5LP/vI/ZE+dBWLg==}
     engines: {node: 20 || >=22}
 
   lru-cache@6.0.0:
@@ -5940,7 +5989,7 @@ snapshots:
       '@loaderkit/resolve': 1.0.6
       cjs-module-lexer: 1.4.3
       fflate: 0.8.4
-      lru-cache: 11.5.3
+      lru-cache: 11.6.12
       semver: 7.8.6
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
@@ -7462,6 +7511,8 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
+  '@openpgp/unbzip2-stream@2.1.0': {}
+
   '@opentelemetry/api@1.10.0': {}
 
   '@openzeppelin/contracts@5.7.0': {}
@@ -7533,6 +7584,8 @@ snapshots:
   '@publint/pack@0.1.7':
     dependencies:
       tinyexec: 1.3.1
+
+  '@renovatebot/pep440@6.0.1': {}
 
   '@rescript/std@9.0.0': {}
 
@@ -9831,7 +9884,7 @@ snapshots:
 
   lru-cache@10.4.3: {}
 
-  lru-cache@11.5.3: {}
+  lru-cache@11.6.12: {}
 
   lru-cache@6.0.0:
     dependencies:
@@ -10219,7 +10272,7 @@ snapshots:
 
   path-scurry@2.0.2:
     dependencies:
-      lru-cache: 11.5.3
+      lru-cache: 11.6.12
       minipass: 7.1.3
 
   path-type@4.0.0: {}

@@ -27,9 +27,3 @@ export function repeat(pauseMs: number, act: () => Promise<void>, { signal, onEr
     }
   })();
 }
-
-/** Waits for something, but no longer than so many milliseconds. */
-export async function within(ms: number, awaited: Promise<unknown>): Promise<void> {
-  const over = new AbortController();
-  await Promise.race([awaited, sleep(ms, undefined, { signal: over.signal })]).finally(() => over.abort());
-}

@@ -13,7 +13,6 @@ import { buildPythonImage } from "../src/node/images/python.ts";
 import { configOf, readImage } from "../src/node/images/read.ts";
 import { targetOf } from "../src/node/images/target.ts";
 import { unzstd } from "../src/node/images/zstd.ts";
-import { bunzip2 } from "../src/node/packages/bzip2.ts";
 import { indexVariables } from "../src/node/requirements/uv.ts";
 import { containerTraits, decodeContainerProgram } from "../src/runtimes/container-program.ts";
 import { httpStorage } from "../src/storage/http/http-storage.ts";
@@ -135,15 +134,6 @@ describe("Python images: compressed data", () => {
       expect((await buffer(unzstd(chunks(packed, size)))).equals(Buffer.concat(parts))).to.equal(true);
     }
     expect(await refusal(buffer(unzstd(chunks(packed.subarray(0, -50), 4096))))).to.include("not valid zstd");
-  });
-
-  it("reads bzip2 with several blocks and with runs", () => {
-    const packed = Buffer.from(
-      "QlpoMTFBWSZTWVoLN+QAQRcBADgAIAAwzAUppqpCB1UhA1UhA8xQVkmU1k7s+n7AAAAwYHAAD4BAGAAgAAIIABUMg0AFKoPRB5mBBLuEEshBLet/WvQ6ecDxdyRThQkI+lhjMA==",
-      "base64",
-    );
-    expect(String(bunzip2(packed))).to.equal(`${"abc".repeat(40_000)}${"x".repeat(1000)}yyyyend`);
-    expect(() => bunzip2(packed.subarray(0, 60))).to.throw("ends early");
   });
 });
 

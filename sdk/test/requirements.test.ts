@@ -11,6 +11,7 @@ import { strToU8, zipSync } from "fflate";
 import { findDeclaration } from "../src/node/requirements/declared.ts";
 import { packagesFor } from "../src/node/requirements/packages.ts";
 import { PROVIDED } from "../src/node/requirements/provided.ts";
+import { satisfies } from "../src/node/requirements/versions.ts";
 import { foreignImports, pythonNeeds } from "../src/scripts/python-needs.ts";
 
 const wheels = new Map();
@@ -231,5 +232,17 @@ describe("the requirements of a Python script", function () {
     process.env.CONUN_PYTHON = join(folder, "none");
     await packed(`${header("greet")}import greet`);
     expect(notices.join()).to.match(/ignored: .*none is not Python 3\.11/);
+  });
+});
+
+describe("an installed version", () => {
+  it("meets a specifier as it does for pip", () => {
+    expect(satisfies("2.5.2", "==2.5")).to.equal(false);
+    expect(satisfies("2.9.0+cu130", "==2.9")).to.equal(true);
+    expect(satisfies("3.0.0rc1", ">=2")).to.equal(true);
+  });
+
+  it("meets none if PEP 440 does not allow it, as with some of conda's", () => {
+    expect(satisfies("9e", ">=1")).to.equal(false);
   });
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { writeAtomic } from "@conun/sdk/internal/node";
 import { HEARTBEAT_SECONDS, type HeartbeatReport } from "@conun/sdk/internal/pools";
 import type { StorageLogger } from "@conun/sdk/internal/storage";
+import { LRUCache } from "lru-cache";
 import * as z from "zod/mini";
 
 /** A nonce is handed out for one period, and accepted during the next one too. */
@@ -26,10 +27,14 @@ interface HeartbeatBookOptions {
 export class HeartbeatBook {
   readonly #options: HeartbeatBookOptions;
   readonly #file: string | undefined;
-  /** By operator in lower case, the longest silent first: the time and `#reachableMs` of its last heartbeat. */
-  readonly #last = new Map<string, { readonly at: number; readonly reachableMs: number }>();
-  /** What each operator last said of itself, the oldest first. These are not saved. */
-  readonly #reports = new Map<string, { readonly text: string; readonly at: number }>();
+  /** By operator in lower case: the time and `#reachableMs` of its last heartbeat. */
+  readonly #last = new LRUCache<string, { readonly at: number; readonly reachableMs: number }>({
+    max: HEARTBEAT_LIMITS.operators,
+  });
+  /** What each operator last said of itself. These are not saved. */
+  readonly #reports = new LRUCache<string, { readonly text: string; readonly at: number }>({
+    max: HEARTBEAT_LIMITS.reports,
+  });
   /** A clock that runs only while heartbeats arrive. */
   #reachableMs = 0;
   /** Its value when a heartbeat was last refused for the rate limit. */
@@ -59,7 +64,8 @@ export class HeartbeatBook {
   async save(): Promise<void> {
     const file = this.#file;
     if (file === undefined || this.#heardAt === undefined) return;
-    const content = (): string => JSON.stringify([...this.#last].map(([operator, { at }]) => [operator, at]));
+    const content = (): string =>
+      JSON.stringify([...this.#last].reverse().map(([operator, { at }]) => [operator, at]));
     this.#saving = this.#saving
       .then(() => writeAtomic(file, content()))
       .catch((error: unknown) => this.#options.logger.warn("the heartbeats could not be saved", { error }));
@@ -91,14 +97,11 @@ export class HeartbeatBook {
   }
 
   attach(operator: string, text: string): void {
-    this.#reports.delete(operator);
     this.#reports.set(operator, { text, at: this.#options.now() });
-    if (this.#reports.size > HEARTBEAT_LIMITS.reports)
-      this.#reports.delete(this.#reports.keys().next().value as string);
   }
 
   attachedBy(operator: string): HeartbeatReport["report"] {
-    const report = this.#reports.get(operator);
+    const report = this.#reports.peek(operator);
     return report && { text: report.text, age: Math.max(0, this.#options.now() - report.at) / 1000 };
   }
 
@@ -113,7 +116,7 @@ export class HeartbeatBook {
   }
 
   reportOf(operator: string): HeartbeatReport | undefined {
-    const last = this.#last.get(operator);
+    const last = this.#last.peek(operator);
     if (last === undefined) return undefined;
     const missedMs = this.#reachableMs - Math.max(last.reachableMs, this.#overloadedMs);
     // The machine's clock may have been set back.
@@ -122,9 +125,7 @@ export class HeartbeatBook {
   }
 
   #remember(operator: string, at: number): void {
-    this.#last.delete(operator);
     this.#last.set(operator, { at, reachableMs: this.#reachableMs });
-    if (this.#last.size > HEARTBEAT_LIMITS.operators) this.#last.delete(this.#last.keys().next().value as string);
   }
 
   #renewPeriod(): void {

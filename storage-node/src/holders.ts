@@ -1,6 +1,7 @@
 import { bareAddress } from "@conun/sdk/internal";
 import { peerKeySchema } from "@conun/sdk/internal/pools";
 import { DAG_PB, type Holder, parseCid } from "@conun/sdk/internal/storage";
+import { LRUCache } from "lru-cache";
 import * as z from "zod/mini";
 import { type Call, parseBody, readBody } from "./http-call.ts";
 import { addressOf } from "./http-limits.ts";
@@ -23,8 +24,11 @@ type Entry = Holder & { readonly at: number };
 
 /** Remembers which workers fetch which blocks, so that they can get them from one another. It contacts none of them. */
 export class Holders {
-  /** Both levels are in the order of their announcements. Files are apart, so that their own blocks do not evict them. */
-  readonly #tables = { blocks: new Map<string, Entry[]>(), files: new Map<string, Entry[]>() };
+  /** Holders are in the order of their announcements. Files are apart, so that their own blocks do not evict them. */
+  readonly #tables = {
+    blocks: new LRUCache<string, Entry[]>({ max: MAX_ENTRIES.blocks }),
+    files: new LRUCache<string, Entry[]>({ max: MAX_ENTRIES.files }),
+  };
 
   /**
    * Registers a holder, and returns some earlier ones. None waits for a later one, so no two wait for each other.
@@ -39,12 +43,10 @@ export class Holders {
     const known = current(table.get(cid));
     const own = known.findIndex((one) => isSamePlace(one, holder));
     const entry = { ...holder, at: now };
-    table.delete(cid);
     table.set(cid, own < 0 ? [...known, entry].slice(-MAX_HOLDERS) : known.with(own, entry));
-    if (table.size > MAX_ENTRIES[kind]) table.delete(table.keys().next().value as string);
     const earlier = sampleFor(holder, own < 0 ? known : known.slice(0, own));
     const isNew = (one: Holder): boolean => ![holder, ...earlier].some((other) => isSamePlace(one, other));
-    return [...earlier, ...sampleFor(holder, current(this.#tables.files.get(file)).filter(isNew))];
+    return [...earlier, ...sampleFor(holder, current(this.#tables.files.peek(file)).filter(isNew))];
   }
 }
 

@@ -1,4 +1,5 @@
 import { HEARTBEAT_SECONDS, LOAD_HISTORY_SECONDS, type LoadHistory, type MachineLoad } from "@conun/sdk/internal/pools";
+import { LRUCache } from "lru-cache";
 
 /** Operators that are remembered, which is twice a full pool, and the least time between two samples of one. */
 export const LOAD_LIMITS = { operators: 512, spacingMs: (HEARTBEAT_SECONDS * 1000) / 2 } as const;
@@ -18,8 +19,8 @@ interface LoadBookOptions {
 /** The last hour of each machine's CPU and memory use. It is never written to disk. */
 export class LoadBook {
   readonly #options: LoadBookOptions;
-  /** By operator in lower case, the longest silent first. Each one's oldest sample is its first. */
-  readonly #samples = new Map<string, readonly Sample[]>();
+  /** By operator in lower case. Each one's oldest sample is its first. */
+  readonly #samples = new LRUCache<string, readonly Sample[]>({ max: LOAD_LIMITS.operators });
 
   constructor(options: LoadBookOptions) {
     this.#options = options;
@@ -30,9 +31,7 @@ export class LoadBook {
     const at = this.#options.now();
     const kept = this.#within(operator, LOAD_HISTORY_SECONDS, at);
     if (at - (kept.at(-1)?.at ?? Number.NEGATIVE_INFINITY) < LOAD_LIMITS.spacingMs) return;
-    this.#samples.delete(operator);
     this.#samples.set(operator, [...kept, { ...load, at }]);
-    if (this.#samples.size > LOAD_LIMITS.operators) this.#samples.delete(this.#samples.keys().next().value as string);
   }
 
   historyOf(operator: string, seconds: number): LoadHistory | undefined {
@@ -51,6 +50,6 @@ export class LoadBook {
 
   /** Samples lie in the future after the clock was set back. */
   #within(operator: string, seconds: number, now: number): Sample[] {
-    return (this.#samples.get(operator) ?? []).filter(({ at }) => at <= now && now - at <= seconds * 1000);
+    return (this.#samples.peek(operator) ?? []).filter(({ at }) => at <= now && now - at <= seconds * 1000);
   }
 }

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { DAY_MS } from "@conun/sdk/internal";
 import { storageError } from "@conun/sdk/internal/storage";
+import { LRUCache } from "lru-cache";
 
 /** The part of the quota that is shared out: until the rest is used, nobody is limited. */
 const RESERVE = 0.1;
@@ -20,7 +21,7 @@ export const storingClient = (): string | undefined => storing.getStore();
 export class QuotaShares {
   readonly #quotaBytes: number;
   readonly #now: () => number;
-  readonly #stored = new Map<string, number>();
+  readonly #stored = new LRUCache<string, number>({ maxSize: MAX_CLIENTS, sizeCalculation: () => 1 });
   #since: number;
 
   constructor(quotaBytes: number, now: () => number) {
@@ -37,13 +38,11 @@ export class QuotaShares {
       this.#stored.clear();
       this.#since = this.#now();
     }
-    const stored = this.#stored.get(client) ?? 0;
+    const stored = this.#stored.peek(client) ?? 0;
     if (free - bytes < RESERVE * this.#quotaBytes && stored + bytes > free) {
       const message = `The quota is nearly used up, and this address has stored ${stored} bytes this week: the rest is kept for others.`;
       throw storageError("STORAGE_FULL", message);
     }
-    this.#stored.delete(client);
     this.#stored.set(client, stored + bytes);
-    if (this.#stored.size > MAX_CLIENTS) this.#stored.delete(this.#stored.keys().next().value as string);
   }
 }

@@ -1,5 +1,6 @@
 import { signerOfStop } from "@conun/sdk/internal/pools";
 import { storageError } from "@conun/sdk/internal/storage";
+import { LRUCache } from "lru-cache";
 import * as z from "zod/mini";
 import { BusyError } from "./gate.ts";
 import { type Call, parseBody, readBody } from "./http-call.ts";
@@ -14,8 +15,8 @@ const stopRequest = z.object({ signature: z.string() });
 
 /** `/v0/stops/JOB/REQUESTER`: passes requesters' signed stop requests on to workers, which verify them again. */
 export class StopRequests {
-  /** By `JOB/REQUESTER` in lower case, oldest first. */
-  readonly #signatures = new Map<string, string>();
+  /** By `JOB/REQUESTER` in lower case. */
+  readonly #signatures = new LRUCache<string, string>({ max: MAX_REQUESTS });
   #period = { endsAt: 0, admitted: 0 };
 
   async take(c: Call): Promise<Response> {
@@ -33,7 +34,6 @@ export class StopRequests {
       );
     }
     this.#signatures.set(key, signature);
-    if (this.#signatures.size > MAX_REQUESTS) this.#signatures.delete(this.#signatures.keys().next().value as string);
     return c.json({ signature });
   }
 
@@ -45,7 +45,7 @@ export class StopRequests {
 
   describe(c: Call): Response {
     c.header("cache-control", "no-store");
-    const signature = this.#signatures.get(c.req.param("rest").toLowerCase());
+    const signature = this.#signatures.peek(c.req.param("rest").toLowerCase());
     if (signature === undefined) throw storageError("STORAGE_NOT_FOUND", "There is no such stop request.");
     return c.json({ signature });
   }

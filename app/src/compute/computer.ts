@@ -1,3 +1,4 @@
+import { setBounded } from "@conun/sdk/internal";
 import type { TaskLimits, TaskResult } from "@conun/vm";
 import { computerWords as t } from "../text/computer.ts";
 import type { Answer, Failure, Question } from "./messages.ts";
@@ -49,10 +50,7 @@ export class Computer {
   load(program: Uint8Array, signal?: AbortSignal): Promise<string> {
     return this.#next(signal, async (over) => {
       const id = await this.#load(program, over);
-      this.#programs.delete(id);
-      this.#programs.set(id, program);
-      const [oldest] = this.#programs.keys();
-      if (this.#programs.size > KEPT && oldest !== undefined) this.#programs.delete(oldest);
+      setBounded(this.#programs, id, program, KEPT);
       return id;
     });
   }

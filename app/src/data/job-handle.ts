@@ -1,4 +1,5 @@
 import type { Job } from "@conun/sdk";
+import { setBounded } from "@conun/sdk/internal";
 import { reader } from "./conun.ts";
 import { type Network, network } from "./network.ts";
 
@@ -16,11 +17,7 @@ export function jobHandle(id: string, fromBlock?: number): Promise<Job> {
   const known = handles.get(id);
   if (known?.of === of) return known.job;
   const job = reader().then((conun) => conun.attach(id as `0x${string}`, { fromBlock }));
-  handles.set(id, { of, job });
+  setBounded(handles, id, { of, job }, MOST_KEPT);
   job.catch(() => handles.delete(id));
-  for (const oldest of handles.keys()) {
-    if (handles.size <= MOST_KEPT) break;
-    handles.delete(oldest);
-  }
   return job;
 }

@@ -1,4 +1,4 @@
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, setBounded } from "@conun/sdk/internal";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { isSilent, setClock } from "./head.ts";
@@ -45,14 +45,6 @@ const SILENCE = { code: "CHAIN_UNAVAILABLE" } as const;
 
 /** The last answers, so that going back shows a page at once. The oldest go first. */
 const kept = new Map<string, Known<unknown>>();
-function keep(key: string, known: Known<unknown>): void {
-  kept.delete(key);
-  kept.set(key, known);
-  for (const oldest of kept.keys()) {
-    if (kept.size <= MOST_KEPT) break;
-    kept.delete(oldest);
-  }
-}
 
 /**
  * Asks while the page is looked at: again after `every`, more rarely while nobody answers, at once when the page or the
@@ -112,7 +104,7 @@ export function useQuery<T>(
           failures = 0;
           beat();
           known.value = { data, error: undefined, at: Date.now() };
-          keep(whole, known.value);
+          setBounded(kept, whole, known.value, MOST_KEPT);
           if (stays && Date.now() - stored > STAYS_MS) {
             stored = Date.now();
             void import("./last-seen.ts").then(({ keepSeen }) => keepSeen(whole, { data, at: stored }));

@@ -1,8 +1,8 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Hex } from "@conun/sdk";
 import { inputRegion, outputRoot, type ResultLeaf } from "@conun/vm";
 import { parseInputRegion } from "@conun/vm/internal";
 import type { WorkerModules } from "@conun/worker-node/internal";
+import pTimeout from "p-timeout";
 
 /** Makes of a task's input region the one that a forger runs the program on. */
 export type Swap = (region: Uint8Array) => Uint8Array;
@@ -45,7 +45,7 @@ export class Forger {
   /** Has honest workers leave it something of a small job, however slow it is to begin. */
   readonly neighbours: WorkerModules = {
     execute: (honest) => async (task, signal) => {
-      if (!this.#hasBegun) await Promise.race([this.#begun.promise, sleep(PATIENCE_MS, undefined, { signal })]);
+      if (!this.#hasBegun) await pTimeout(this.#begun.promise, { milliseconds: PATIENCE_MS, message: false, signal });
       return honest(task, signal);
     },
   };

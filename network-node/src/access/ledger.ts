@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
+import { setBounded } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Day, Machine, User } from "./entries.ts";
@@ -124,8 +125,7 @@ export class Ledger {
     const day = dayIn(user, ms);
     day.compute += amount;
     if (isNew && (stream === undefined || this.#addStream(stream))) day.jobs++;
-    charges.set(job + payer, [...(charges.get(job + payer) ?? []), { day, amount }]);
-    if (charges.size > MAX_CHARGES) charges.delete(charges.keys().next().value as string);
+    setBounded(charges, job + payer, [...(charges.get(job + payer) ?? []), { day, amount }], MAX_CHARGES);
   }
 
   /** A refund goes to the day that was charged, so that it never enlarges a later period's quota. */

@@ -1,6 +1,8 @@
 // geth collects all results of a log query in memory, and has no limit for that. A byte of a log costs 8 gas, so a query
 // is divided into ranges of blocks that have used little gas together.
 
+import { LRUCache } from "lru-cache";
+
 /** Gas that each block has used, as a share of its limit. */
 export type ReadShares = (first: number, count: number) => Promise<readonly number[]>;
 
@@ -13,7 +15,7 @@ const KEPT_PAGES = 2_048;
 
 /** Divides ranges of blocks. Blocks are final, so what it has read stays true. */
 export class LogRanges {
-  readonly #pages = new Map<number, Float32Array>();
+  readonly #pages = new LRUCache<number, Float32Array>({ max: KEPT_PAGES });
 
   /** @returns The first block of each range after the first one. */
   async cuts({ from, to, head }: { from: number; to: number; head: number }, read: ReadShares): Promise<number[]> {
@@ -44,7 +46,6 @@ export class LogRanges {
       page = Float32Array.from([...page, ...(await read(next, Math.min(start + PAGE, head + 1) - next))]);
       this.#pages.set(start, page);
     }
-    if (this.#pages.size > KEPT_PAGES) this.#pages.delete(this.#pages.keys().next().value as number);
     return page.subarray(first - start, first - start + count);
   }
 }

@@ -1,5 +1,6 @@
 import { mkdir, rm } from "node:fs/promises";
 import { toQuantity } from "ethers";
+import pTimeout from "p-timeout";
 import { confirmSnapshot } from "../backup/confirm.ts";
 import { serveAbci } from "../consensus/abci.ts";
 import { ChainApplication } from "../consensus/application.ts";
@@ -126,7 +127,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
     connect: peerKeeper(settings, admin, peers),
     // The end of geth says more than that of the connections to it.
     lost: Promise.race([geth.ended, comet.ended, abci.failed, execution.closed]).then((why) =>
-      Promise.race([geth.ended, new Promise((resolve) => setTimeout(resolve, 200, why))]),
+      pTimeout(geth.ended, { milliseconds: 200, fallback: () => why }),
     ),
     stop: () => all.disposeAsync(),
   };

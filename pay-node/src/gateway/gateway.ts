@@ -2,8 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, failure, type Program } from "@conun/sdk";
 import { requireConfidence } from "@conun/sdk/internal/request";
 import { LocalRuntime } from "@conun/sdk/node";
+import pTimeout from "p-timeout";
 import { type ListenOptions, listen } from "../http/listen.ts";
-import { repeat, within } from "../repeat.ts";
+import { repeat } from "../repeat.ts";
 import { Allowance } from "../seller/allowance.ts";
 import { type SellerOptions, startSeller } from "../seller/seller.ts";
 import { isRefusedProgram, originOf, type Standing } from "./counter.ts";
@@ -119,7 +120,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   parts.defer(async () => {
     standing.isStopping = true;
     await drained(queue);
-    await within(DRAIN_MS, jobs.idle());
+    await pTimeout(jobs.idle(), { milliseconds: DRAIN_MS, message: false });
     stopping.abort();
     await Promise.all([drained(queue), jobs.idle()]);
     last = earningsOf(seller, records);

@@ -1,8 +1,8 @@
 import { type Conun, ConunError, describeError, type Job, progressOf, runJob, type TaskResult } from "@conun/sdk";
 import type { RunEvent } from "@conun/sdk/internal";
 import { Posting, type PostingHooks } from "@conun/sdk/internal/request";
+import pTimeout from "p-timeout";
 import { payNodeError } from "../errors.ts";
-import { within } from "../repeat.ts";
 import { JobResults } from "./job-results.ts";
 import { batchesOf } from "./limits.ts";
 import type { Order } from "./order.ts";
@@ -68,16 +68,16 @@ export class Jobs {
     const job = await this.#post(new Posting(conun, { program, inputs: () => tasks, options }));
     const collected = new JobResults(tasks.length);
     const late = setTimeout(() => job.leave().catch(onError), waitSeconds * 1000);
-    await within(
-      (waitSeconds + CLAIM_SECONDS) * 1000,
-      Promise.race([collected.ready, this.#run(job, stopping, collected)]),
-    );
+    await pTimeout(Promise.race([collected.ready, this.#run(job, stopping, collected)]), {
+      milliseconds: (waitSeconds + CLAIM_SECONDS) * 1000,
+      message: false,
+    });
     clearTimeout(late);
     const { results, assurance } = collected;
     const count = results.filter((one) => one !== undefined).length;
     if (count < tasks.length) {
       onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${job.id} has ${count} results of ${tasks.length}.`));
-      await within(CLOSE_MS, job.leave().catch(onError));
+      await pTimeout(job.leave().catch(onError), { milliseconds: CLOSE_MS, message: false });
     }
     return { job, results, assurance };
   }
@@ -188,7 +188,7 @@ export class Jobs {
       } catch (error) {
         if (signal.aborted) return;
         this.#parts.onError(error);
-        await within(SETTLE_SECONDS * 1000, run);
+        await pTimeout(run, { milliseconds: SETTLE_SECONDS * 1000, message: false });
       }
     }
   }

@@ -5,9 +5,10 @@ import type { Address, Client } from "@conun/sdk";
 import { DAY_MS } from "@conun/sdk/internal";
 import { Conun, type NodeConnectOptions } from "@conun/sdk/node";
 import { payError } from "@conun/sdk/pay";
+import pTimeout from "p-timeout";
 import { folderOf } from "../folder.ts";
 import { checkUrl } from "../http/listen.ts";
-import { repeat, within } from "../repeat.ts";
+import { repeat } from "../repeat.ts";
 import { Books } from "./books.ts";
 import { Cashier } from "./cashier.ts";
 import { Claims } from "./claims.ts";
@@ -126,7 +127,7 @@ export async function startSeller(options: SellerOptions): Promise<Seller> {
   repeat(GAS_MS, async () => void Object.assign(desk.offers, { gas: await getGasCosts(client) }), upkeep);
   parts.defer(async () => {
     stopping.abort();
-    await within(STOP_MS, collect().catch(onError));
+    await pTimeout(collect().catch(onError), { milliseconds: STOP_MS, message: false });
   });
 
   const running = parts.move();

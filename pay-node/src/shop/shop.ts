@@ -3,9 +3,10 @@ import { join } from "node:path";
 import type { Address, Hex } from "@conun/sdk";
 import { openPayStore } from "@conun/sdk/node";
 import { type PayToken, Till, ticketKeyOf } from "@conun/sdk/pay";
+import pTimeout from "p-timeout";
 import { payNodeError } from "../errors.ts";
 import { checkUrl, type ListenOptions, listen } from "../http/listen.ts";
-import { repeat, within } from "../repeat.ts";
+import { repeat } from "../repeat.ts";
 import { type SellerOptions, startSeller } from "../seller/seller.ts";
 import { type Catalogue, checkCatalogue, itemsOf, showable } from "./catalogue.ts";
 import { Checkout } from "./checkout.ts";
@@ -109,7 +110,7 @@ export async function startShop(options: ShopOptions): Promise<Shop> {
   if (options.office !== undefined) parts.use(await openOffice({ orders, token }, options.office));
   parts.defer(async () => {
     stopping.abort();
-    await within(STOP_MS, Promise.all([counter.idle(), orders.idle()]));
+    await pTimeout(Promise.all([counter.idle(), orders.idle()]), { milliseconds: STOP_MS, message: false });
   });
 
   const upkeep = { signal, onError };

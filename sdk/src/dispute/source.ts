@@ -1,6 +1,7 @@
 import type { ResultLeaf, TaskResult } from "@conun/vm";
 import type { TaskTrace, TraceOptions } from "@conun/vm/internal";
 import { abortable } from "../abort.ts";
+import { setBounded } from "../bounded-map.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
@@ -102,11 +103,8 @@ export function cachedSource(open: (jobId: JobId) => Promise<JobMaterial>): Disp
   return {
     job(jobId, options) {
       const found = jobs.get(jobId) ?? open(jobId);
-      jobs.delete(jobId);
-      jobs.set(jobId, found);
+      setBounded(jobs, jobId, found, KEPT);
       found.catch(() => jobs.delete(jobId));
-      const [oldest] = jobs.keys();
-      if (jobs.size > KEPT && oldest !== undefined) jobs.delete(oldest as Hex);
       return abortable(found, options?.signal);
     },
   };

@@ -6,6 +6,7 @@ export { AWAITS_ADMISSION } from "../access/admission.ts";
 export { DEFAULT_TERMS, POOL_TERMS } from "../access/default-terms.ts";
 export { MAX_MACHINES } from "../access/limits.ts";
 export { backoffDelay } from "../backoff.ts";
+export { setBounded } from "../bounded-map.ts";
 export type { Exchanged } from "../client/actions/exchange.ts";
 export type { BatchScan } from "../client/actions/market/scan.ts";
 export type { ClientDeployment } from "../client/client.ts";

@@ -1,3 +1,5 @@
+import { LRUCache } from "lru-cache";
+
 /** A client's address, or undefined for the server's own machine, to which only the totals apply. */
 export type ClientKey = string | undefined;
 
@@ -39,8 +41,8 @@ const MAX_CLIENTS = 100_000;
 export class RateLimit {
   readonly #limits: { readonly perSecond: number; readonly burst: number };
   readonly #now: () => number;
-  /** The second at which each client's bucket is full again. */
-  readonly #fullAt = new Map<string, number>();
+  /** The second at which each client's bucket is full again. `max` would allocate all entries in advance. */
+  readonly #fullAt = new LRUCache<string, number>({ maxSize: MAX_CLIENTS, sizeCalculation: () => 1 });
 
   constructor(limits: { readonly perSecond: number; readonly burst: number }, now = () => performance.now() / 1000) {
     this.#limits = limits;
@@ -51,14 +53,12 @@ export class RateLimit {
   wait(client: ClientKey): number {
     if (client === undefined) return 0;
     const { burst, perSecond } = this.#limits;
-    return Math.max(0, Math.ceil((this.#fullAt.get(client) ?? 0) - this.#now() - burst / perSecond));
+    return Math.max(0, Math.ceil((this.#fullAt.peek(client) ?? 0) - this.#now() - burst / perSecond));
   }
 
   charge(client: ClientKey, points: number): void {
     if (client === undefined) return;
-    const fullAt = Math.max(this.#fullAt.get(client) ?? 0, this.#now()) + points / this.#limits.perSecond;
-    this.#fullAt.delete(client);
+    const fullAt = Math.max(this.#fullAt.peek(client) ?? 0, this.#now()) + points / this.#limits.perSecond;
     this.#fullAt.set(client, fullAt);
-    if (this.#fullAt.size > MAX_CLIENTS) this.#fullAt.delete(this.#fullAt.keys().next().value as string);
   }
 }

@@ -1,4 +1,6 @@
 /** Follows the market's jobs from a block on, and reads the batches of only those that may be unfinished. */
+
+import { setBounded } from "../bounded-map.ts";
 import { getJob } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
 import { marketTopics } from "../client/events/get.ts";
@@ -80,9 +82,7 @@ export class OpenJobs {
     const state = await getJobState(this.#client, { jobId, from, fromBlock: posted?.log.blockNumber, signal });
     if (isDone(state, now)) this.#finished.add(jobId);
     // The least recently read state makes room.
-    this.#states.delete(jobId);
-    this.#states.set(jobId, state);
-    if (this.#states.size > 2 * MAX_OPEN_JOBS) this.#states.delete(this.#states.keys().next().value as JobId);
+    setBounded(this.#states, jobId, state, 2 * MAX_OPEN_JOBS);
     return state;
   }
 

@@ -1,5 +1,6 @@
 /** Tells whoever follows a job why it is held up. */
 
+import { setBounded } from "../bounded-map.ts";
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
 import { newestBlock } from "../client/head.ts";
@@ -75,8 +76,7 @@ export class WaitingWatch implements WaitingObserver {
 
   /** Jobs of the same account are found anyway. */
   follow(jobId: JobId): void {
-    if (!this.#children.has(jobId)) this.#children.set(jobId, undefined);
-    if (this.#children.size > MAX_CHILDREN) this.#children.delete(this.#children.keys().next().value as JobId);
+    if (!this.#children.has(jobId)) setBounded(this.#children, jobId, undefined, MAX_CHILDREN);
   }
 
   stop(): void {

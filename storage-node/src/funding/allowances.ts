@@ -1,6 +1,6 @@
 // Which content an open network's validator keeps when it runs out of space: docs/reference/storage.md, "Allowances".
 
-import { DAY_MS } from "@conun/sdk/internal";
+import { DAY_MS, setBounded } from "@conun/sdk/internal";
 import { escrowFor, type Room } from "@conun/sdk/internal/pools";
 import { parseCid, type StorageLogger } from "@conun/sdk/internal/storage";
 import { FILE_BYTES, hashOf } from "../block-files.ts";
@@ -193,8 +193,7 @@ export class Allowances {
     for (const { cid } of ledger.statement(`SELECT cid FROM pinned WHERE hash = ? AND ${UNPROTECTED}`).all(hash)) {
       const key = String(cid);
       if (!ledger.unpin(key)) ledger.holds.dropUpload(key);
-      this.#evicted.set(key, this.#newestReference(key));
-      if (this.#evicted.size > MAX_EVICTED) this.#evicted.delete(this.#evicted.keys().next().value as string);
+      setBounded(this.#evicted, key, this.#newestReference(key), MAX_EVICTED);
     }
     return ledger.dropLoose([hash]);
   }

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { type GroupMember, LEAF_BYTES, StorageError, type StorageLogger } from "@conun/sdk/internal/storage";
 import pLimit from "p-limit";
+import pTimeout from "p-timeout";
 import { bundleRoot } from "../bundle-root.ts";
 import type { Funding } from "../funding/funding.ts";
 import type { HeliaStorage } from "../helia-storage.ts";
@@ -61,7 +61,7 @@ export class Intake {
       if (!this.#has(entry) && !(await this.#begin(entry, from))) answers[i] = "refused";
       else if (this.#has(entry)) answers[i] = "held";
     });
-    await Promise.race([Promise.all(taken), sleep(WAIT_MS, undefined, { ref: false })]);
+    await pTimeout(Promise.all(taken), { milliseconds: WAIT_MS, message: false });
     return [...answers];
   }
 

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
+import pTimeout from "p-timeout";
 import type { CommandContext } from "../commands/context.ts";
 import { hasOperator } from "../commands/operator.ts";
 import { passwordBeside } from "../commands/service-password.ts";
@@ -143,7 +143,7 @@ export class Desk implements OwnerSide {
         });
       this.#hearing = hearing;
     }
-    await Promise.race([this.#hearing, sleep(patienceMs, undefined, { ref: false })]);
+    if (this.#hearing) await pTimeout(this.#hearing, { milliseconds: Math.max(1, patienceMs), message: false });
     return this.#heard;
   }
 }

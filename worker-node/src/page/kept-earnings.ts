@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import pTimeout from "p-timeout";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { Earned } from "./machine-report.ts";
 
@@ -38,7 +38,7 @@ export class KeptEarnings {
           [this.#reading, this.#readAt, this.#tookMs] = [undefined, Date.now(), Date.now() - began];
         });
     }
-    await Promise.race([this.#reading, sleep(WAITED_MS, undefined, { ref: false })]);
+    if (this.#reading) await pTimeout(this.#reading, { milliseconds: WAITED_MS, message: false });
     return this.#earned;
   }
 }

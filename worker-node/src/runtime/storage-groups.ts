@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { ServiceGroup } from "@conun/sdk/internal/storage";
+import pTimeout from "p-timeout";
 
 /** Base addresses of one storage: that of a service, or those of members of a group, of which any will do. */
 export type Places = readonly [string, ...string[]];
@@ -27,12 +27,13 @@ export async function storagesAmong(
 ): Promise<Places[]> {
   const unnamed = spares.filter((url) => !urls.includes(url));
   if (urls.length + unnamed.length < 2) return urls.map((url) => [url]);
-  const ask = (some: readonly string[]): Promise<Told[]> => {
-    const over = sleep(TELLING_MS, null, { ref: false });
-    return Promise.all(
-      some.map(async (url) => ({ url, group: await Promise.race([groupOf(url).catch(() => null), over]) })),
+  const ask = (some: readonly string[]): Promise<Told[]> =>
+    Promise.all(
+      some.map(async (url) => ({
+        url,
+        group: await pTimeout(groupOf(url), { milliseconds: TELLING_MS }).catch(() => null),
+      })),
     );
-  };
   const told = await ask(urls);
   const ofJob = told.filter(({ url }) => !own.includes(url));
   const isLost = ofJob.length > 0 && ofJob.every(({ group }) => group === null);

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { steadyNow } from "@conun/sdk/internal";
+import { LRUCache } from "lru-cache";
 import { digestIn } from "../store/block-digest.ts";
 import { scopeOf } from "./storage-peers.ts";
 import { serverOptionsFor } from "./storage-tls.ts";
@@ -68,7 +69,7 @@ interface Offer {
 export class BlockServer {
   readonly key: string | undefined;
   readonly #options: BlockServerOptions;
-  readonly #offers = new Map<string, Offer>();
+  readonly #offers = new LRUCache<string, Offer>({ maxSize: MAX_OFFERS, sizeCalculation: () => 1 });
   #listening: Promise<Server> | undefined;
   #idle: NodeJS.Timeout | undefined;
   #hasFailed = false;
@@ -82,11 +83,9 @@ export class BlockServer {
   offer(cid: string, pending?: Promise<Uint8Array>): void {
     this.#stayOpen();
     const digest = digestIn(cid);
-    if (this.#offers.get(digest)?.pending !== undefined) return;
+    if (this.#offers.peek(digest)?.pending !== undefined) return;
     const offer: Offer = { pending, copies: COPIES };
-    this.#offers.delete(digest);
     this.#offers.set(digest, offer);
-    if (this.#offers.size > MAX_OFFERS) this.#offers.delete(this.#offers.keys().next().value as string);
     pending?.then(
       () => Object.assign(offer, { pending: undefined }),
       () => this.#offers.delete(digest),
@@ -135,7 +134,7 @@ export class BlockServer {
   async #serve({ method, url = "", headers, socket }: IncomingMessage, response: ServerResponse): Promise<void> {
     const { read, upload } = this.#options;
     const [, cid = ""] = /^\/ipfs\/(\w+)\?format=raw$/.exec(url) ?? [];
-    const offer = cid === "" ? undefined : this.#offers.get(digestIn(cid));
+    const offer = cid === "" ? undefined : this.#offers.peek(digestIn(cid));
     if (method !== "GET" || offer === undefined || offer.copies === 0 || upload.reserve(0) === undefined) {
       response.writeHead(404).end();
       return;

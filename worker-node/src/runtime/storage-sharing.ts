@@ -2,6 +2,7 @@ import type { LoadOptions } from "@conun/sdk/internal";
 import { accessHeaders, totalSize } from "@conun/sdk/internal";
 import { isHttpAddress, LEAF_BYTES, ProviderBook } from "@conun/sdk/internal/storage";
 import type { GetOptions, Stored } from "@conun/sdk/storage";
+import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type EngineBlocks, LEAST_SHARED_BYTES } from "../store/engine-blocks.ts";
@@ -41,8 +42,8 @@ export class ProgramSharing {
   readonly #book = new ProviderBook();
   readonly #upload: UploadLimit;
   readonly #servers = new Map<string, BlockServer>();
-  /** By a layer's CID, least recently used first: what announces it. */
-  readonly #seeded = new Map<string, Download>();
+  /** By a layer's CID: what announces it. */
+  readonly #seeded = new LRUCache<string, Download>({ max: SEEDING.layers });
 
   constructor(parts: SharingParts) {
     this.#parts = parts;
@@ -100,9 +101,7 @@ export class ProgramSharing {
       const blocks = await images.blocksOf(layer).catch(() => []);
       if (blocks.length === 0 || signal.aborted) continue;
       for (const cid of blocks) swarm.server.offer(cid);
-      this.#seeded.delete(layer.cid);
       this.#seeded.set(layer.cid, announcer);
-      if (this.#seeded.size > SEEDING.layers) this.#seeded.delete(this.#seeded.keys().next().value as string);
       await announcer.announce(layer.cid);
     }
   }

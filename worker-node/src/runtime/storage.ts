@@ -16,13 +16,15 @@ import {
   StorageError,
 } from "@conun/sdk/storage";
 import type { HeliaStorage } from "@conun/storage-node";
+import { LRUCache } from "lru-cache";
 import { workerError } from "../errors.ts";
+import { remembered } from "../remembered.ts";
 import { type Places, storagesAmong } from "./storage-groups.ts";
 
 /** Addresses that a hint names, at most. */
 const MAX_NAMED = 8;
-const ANSWERS_LIVE_MS = 60_000;
-const MAX_ANSWERS = 1_000;
+/** A service is asked the same question once a minute. The clock is read anew each time, so that tests can replace it. */
+const ANSWERS = { max: 1_000, ttl: 60_000, ttlResolution: 0, perf: { now: (): number => Date.now() } } as const;
 /** Milliseconds after which the next member of a group is asked beside a slow one; for outputs, one more for 100 bytes. */
 const PATIENCE_MS = 2_000;
 
@@ -38,7 +40,7 @@ type Access = "all" | "operators" | "none";
 interface Service {
   readonly storage: ServiceClient;
   /** What it answered lately, by question. */
-  readonly answers: Map<string, { readonly value: Promise<unknown>; readonly at: number }>;
+  readonly answers: LRUCache<string, Promise<unknown>>;
 }
 
 /**
@@ -167,7 +169,7 @@ export class StorageClients {
     const storages = await this.#storages(places);
     const keeperAt = (url: string) => {
       const { storage, answers } = this.#service(url);
-      return remembered(answers, "keeper", async () => storage.keeper?.());
+      return answerOf(answers, "keeper", async () => storage.keeper?.());
     };
     const asked = await Promise.allSettled(storages.map((urls) => this.#any(urls, keeperAt)));
     const found = storages
@@ -207,7 +209,7 @@ export class StorageClients {
   }
 
   #storages(places: readonly string[]): Promise<Places[]> {
-    const groupOf = (url: string) => remembered(this.#service(url).answers, "group", () => fetchGroup(url));
+    const groupOf = (url: string) => answerOf(this.#service(url).answers, "group", () => fetchGroup(url));
     return storagesAmong([...new Set(places.filter(isHttp))], { spares: this.#spares, own: this.#own }, groupOf);
   }
 
@@ -229,7 +231,10 @@ export class StorageClients {
   #service(url: string): Service {
     const known = this.#services.get(url);
     if (known !== undefined) return known;
-    const service: Service = { storage: httpStorage({ url, book: this.#book, outputs: true }), answers: new Map() };
+    const service: Service = {
+      storage: httpStorage({ url, book: this.#book, outputs: true }),
+      answers: new LRUCache(ANSWERS),
+    };
     this.#services.set(url, service);
     return service;
   }
@@ -247,14 +252,14 @@ export class StorageClients {
   }
 
   #access({ storage, answers }: Service, job: Hex): Promise<Access> {
-    return remembered(answers, `access ${job}`, async () => {
+    return answerOf(answers, `access ${job}`, async () => {
       if (await storage.mayStore()) return "all";
       return (await storage.takesOutputs(job)) ? "operators" : "none";
     });
   }
 
   async #addresses({ storage, answers }: Service): Promise<readonly string[]> {
-    return remembered(answers, "addresses", () => storage.addresses()).catch(() => []);
+    return answerOf(answers, "addresses", () => storage.addresses()).catch(() => []);
   }
 
   #dialler(): Promise<HeliaStorage> {
@@ -274,15 +279,9 @@ export async function unaskedHint(content: Uint8Array, places: readonly string[]
   return buildManifestUri({ cid: await contentCid(content), providers: places.filter(isHttp).slice(0, MAX_NAMED) });
 }
 
-/** Asks once a minute; a question that failed is asked again at once. */
-function remembered<T>(answers: Service["answers"], question: string, ask: () => Promise<T>): Promise<T> {
-  const known = answers.get(question);
-  if (known !== undefined && Date.now() - known.at < ANSWERS_LIVE_MS) return known.value as Promise<T>;
-  const value = ask();
-  if (answers.size >= MAX_ANSWERS) answers.clear();
-  answers.set(question, { value, at: Date.now() });
-  value.catch(() => answers.delete(question));
-  return value;
+/** Each question has its own type of answer. */
+function answerOf<T>(answers: Service["answers"], question: string, ask: () => Promise<T>): Promise<T> {
+  return remembered(answers, question, ask) as Promise<T>;
 }
 
 function isHttp(place: string): boolean {

@@ -1,5 +1,7 @@
 // How long a worker leaves a segment to others that have only announced it. Times are steady milliseconds. Pure.
 
+import { LRUCache } from "lru-cache";
+
 /** One segment is waited for at most this many times its allowed duration, however many announce it. */
 const MAX_ROUNDS = 2;
 /** An operator that did not deliver is ignored for this multiple of the time that it was waited for. Each miss in a row doubles it. */
@@ -25,16 +27,10 @@ export interface SegmentWait {
   since?: number;
 }
 
-function keep<V>(map: Map<string, V>, key: string, value: V): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > KEPT) map.delete(map.keys().next().value as string);
-}
-
 /** An announcement costs nothing, so this limits the time that false ones can take from a run. */
 export class SegmentWaits {
-  readonly #ignored = new Map<string, { readonly until: number; readonly misses: number }>();
-  readonly #allowances = new Map<string, number>();
+  readonly #ignored = new LRUCache<string, { readonly until: number; readonly misses: number }>({ max: KEPT });
+  readonly #allowances = new LRUCache<string, number>({ max: KEPT });
 
   /**
    * Takes in who announces an unclaimed segment now.
@@ -57,7 +53,7 @@ export class SegmentWaits {
       return now;
     }
     for (const operator of listed) {
-      const isIgnored = now < (this.#ignored.get(`${service} ${operator}`)?.until ?? 0);
+      const isIgnored = now < (this.#ignored.peek(`${service} ${operator}`)?.until ?? 0);
       if (!isIgnored && !runners.has(operator)) runners.set(operator, now);
     }
     if (runners.size === 0) return now;
@@ -72,24 +68,24 @@ export class SegmentWaits {
 
   /** A segment of this requester has a result. */
   progressed(requester: string): void {
-    keep(this.#allowances, requester, Math.min(ALLOWANCE.most, this.#allowanceOf(requester) + ALLOWANCE.perResult));
+    this.#allowances.set(requester, Math.min(ALLOWANCE.most, this.#allowanceOf(requester) + ALLOWANCE.perResult));
   }
 
   #allowanceOf(requester: string): number {
-    return this.#allowances.get(requester) ?? ALLOWANCE.first;
+    return this.#allowances.peek(requester) ?? ALLOWANCE.first;
   }
 
   #spend({ requester, allowedMs }: SegmentWait, waitedMs: number): void {
-    keep(this.#allowances, requester, this.#allowanceOf(requester) - waitedMs / allowedMs);
+    this.#allowances.set(requester, this.#allowanceOf(requester) - waitedMs / allowedMs);
   }
 
   #missed(wait: SegmentWait, operator: string, waitedMs: number, now: number): void {
     this.#spend(wait, waitedMs);
     const key = `${wait.service} ${operator}`;
-    const { until = 0, misses = 0 } = this.#ignored.get(key) ?? {};
+    const { until = 0, misses = 0 } = this.#ignored.peek(key) ?? {};
     // A machine that is switched off misses all its segments at once. That counts as one miss.
     const inRow = now < until ? misses : misses + 1;
     const ignoredMs = IGNORED_FACTOR * waitedMs * 2 ** (inRow - 1);
-    keep(this.#ignored, key, { until: Math.max(until, now + ignoredMs), misses: inRow });
+    this.#ignored.set(key, { until: Math.max(until, now + ignoredMs), misses: inRow });
   }
 }

@@ -1,4 +1,5 @@
 import { type Image, type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { setBounded } from "../../bounded-map.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Game, Opening } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -216,9 +217,7 @@ export class Traces {
     if (known !== undefined) return known;
     const { sharedImage } = await import("../machine.ts");
     const image = sharedImage(await pinnedOf(program, { programId }));
-    this.#images.set(programId, image);
-    const [oldest] = this.#images.keys();
-    if (this.#images.size > IMAGES && oldest !== undefined) this.#images.delete(oldest);
+    setBounded(this.#images, programId, image, IMAGES);
     return image;
   }
 

@@ -1,4 +1,5 @@
 import { sleep } from "../../abort.ts";
+import { setBounded } from "../../bounded-map.ts";
 import { encodeCall } from "../../client/read.ts";
 import { signing } from "../../client/write.ts";
 import { chainError } from "../../errors/revert.ts";
@@ -157,11 +158,8 @@ export class Sender {
       this.#failures.delete(key);
       this.#block = Math.max(this.#block, receipt.blockNumber);
       if (move !== "withdraw") share?.moved(move, true);
-      this.#made.delete(place); // the oldest are forgotten first
-      this.#made.set(place, receipt.blockNumber);
+      setBounded(this.#made, place, receipt.blockNumber, MADE_KEPT);
       this.#moving.delete(place);
-      const [oldest] = this.#made.keys();
-      if (this.#made.size > MADE_KEPT && oldest !== undefined) this.#made.delete(oldest);
       const { hash: transaction, gasUsed, cost } = receipt;
       tell({ type: "confirmed", move, value, transaction, gasUsed: gasUsed / moves, cost: cost / moves });
     } catch (thrown) {

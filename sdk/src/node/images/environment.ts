@@ -1,11 +1,12 @@
 // What a Python script declares about its environment: its PEP 723 header, or a requirements file.
 import { dirname } from "node:path";
+import { validRange } from "@renovatebot/pep440";
 import { parse } from "smol-toml";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
 import { type Declaration, type Requirements, withoutSecrets } from "../requirements/declared.ts";
 import { requirementsOf } from "../requirements/header.ts";
-import { isSpecifier, satisfies } from "../requirements/versions.ts";
+import { satisfies } from "../requirements/versions.ts";
 
 export interface Environment extends Requirements {
   /** The folder that relative paths in requirements start from. */
@@ -39,7 +40,7 @@ const COMMAND_DEFAULTS = ["files", "memory", "disk", "threads", "tolerance"];
 const matching = (pattern: RegExp, message: string) => z.string().check(z.regex(pattern, message));
 const headerSchema = z.object({
   dependencies: z.optional(z.array(matching(/^\s*\w.*$/, "not a requirement"))),
-  "requires-python": z.optional(z.string().check(z.refine(isSpecifier, "not a version specifier"))),
+  "requires-python": z.optional(z.string().check(z.refine(validRange, "not a version specifier"))),
   tool: z.optional(
     z.object({
       conun: z.optional(

@@ -14,7 +14,7 @@ import { installWithUv, LOCAL_FILES, type Site } from "../requirements/uv-instal
 import { hashesOfWheels, keyOf, unpinnedWheels } from "../requirements/uv-key.ts";
 import type { UvRequest } from "../requirements/uv-run.ts";
 import { choosesTorch, readUvSettings } from "../requirements/uv-settings.ts";
-import { isSpecifier, satisfies } from "../requirements/versions.ts";
+import { satisfies } from "../requirements/versions.ts";
 import type { PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
 import { TARGETS } from "./conda-install.ts";
@@ -48,7 +48,7 @@ const namesBuild = ({ name, text }: Requirement): boolean =>
 /** The pip section of an environment file replaces a conda package that does not satisfy it, as with conda. */
 function excludes({ text }: Requirement, version: string | undefined): boolean {
   const specifier = text.replace(/^[\w.-]+\s*(\[.*?\])?|;.*/g, "").trim();
-  return version !== undefined && specifier !== "" && !(isSpecifier(specifier) && satisfies(version, specifier));
+  return version !== undefined && specifier !== "" && !satisfies(version, specifier);
 }
 
 export interface PypiLayers {

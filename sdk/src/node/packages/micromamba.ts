@@ -1,10 +1,12 @@
+/// <reference path="./unbzip2-package.d.ts" />
 // Finds micromamba, or fetches it from conda-forge.
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import unbzip2 from "@openpgp/unbzip2-stream";
 import { unpackTar } from "modern-tar";
 import { failure } from "../../errors/failure.ts";
 import { satisfies } from "../requirements/versions.ts";
-import { bunzip2 } from "./bzip2.ts";
 import { download, type Location } from "./download.ts";
 import { folderOnce } from "./folders.ts";
 import { mirrorAt, urlIn } from "./mirrors.ts";
@@ -34,7 +36,7 @@ export async function findMicromamba(following: Following): Promise<string> {
   // `micromamba shell init` sets this variable, and does not put the program on the PATH.
   const own = process.env.MAMBA_EXE || "micromamba";
   const version = await runTool(own, ["--version"], { failed: { message: "" } }).catch(() => "0");
-  if (satisfies(version, `>=${VERSION}`)) return own;
+  if (satisfies(version.trim(), `>=${VERSION}`)) return own;
   const host = `${process.platform}-${process.arch}`;
   const known = PACKAGES[host];
   if (known === undefined)
@@ -54,7 +56,8 @@ function locate(subdir: string): Location {
 }
 
 async function unpack(archive: Uint8Array, folder: string): Promise<void> {
-  for (const { header, data } of await unpackTar(bunzip2(archive), { filter: ({ type }) => type === "file" })) {
+  const tar = await buffer(unbzip2(new Blob([archive as Uint8Array<ArrayBuffer>]).stream()));
+  for (const { header, data } of await unpackTar(tar, { filter: ({ type }) => type === "file" })) {
     const path = join(folder, header.name);
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, data as Uint8Array, { mode: 0o755 });

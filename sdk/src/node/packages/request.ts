@@ -1,14 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import tls from "node:tls";
+import pRetry from "p-retry";
 import { basicAuthorization } from "../../credentials.ts";
 import { hasProxy } from "../proxy-settings.ts";
 import type { Mirror } from "./mirrors.ts";
 
 /** Milliseconds without a byte after which a download is given up. */
 const SILENCE_MS = 120_000;
-/** Milliseconds before each retry. */
-const PAUSES_MS = [250, 1_000, 4_000];
+const RETRIES = { retries: 3, minTimeout: 250, factor: 4 } as const;
 const LONGEST_PAUSE_MS = 30_000;
 const MAX_REDIRECTS = 10;
 const TRANSIENT_STATUS = [408, 429, 500, 502, 503, 504];
@@ -114,15 +114,15 @@ export async function readFrom(mirror: Mirror, url: URL, options: ReadOptions): 
   // The error of `fetch` would quote the header.
   if (/[^ -~]/.test(mirror.authorization ?? "")) throw new Error(`the token for ${mirror.url.host} is not plain ASCII`);
   const route = await dispatcherFor(mirror);
-  for (let retries = 0; ; retries++) {
-    try {
-      return await readOnce(mirror, url, options, route);
-    } catch (error) {
-      const pause = PAUSES_MS[retries];
-      if (!(error instanceof TransientError) || pause === undefined) throw error;
-      await sleep(Math.min(Math.max(pause, error.retryAfterMs), LONGEST_PAUSE_MS), undefined, {
-        signal: options.signal,
-      });
-    }
-  }
+  const { signal } = options;
+  return pRetry(() => readOnce(mirror, url, options, route), {
+    ...RETRIES,
+    signal,
+    shouldRetry: async ({ error, retryDelay }) => {
+      if (!(error instanceof TransientError)) return false;
+      const extraMs = Math.min(error.retryAfterMs, LONGEST_PAUSE_MS) - retryDelay;
+      if (extraMs > 0) await sleep(extraMs, undefined, { signal });
+      return true;
+    },
+  });
 }

@@ -34,8 +34,7 @@ export function describeFixedVersions(requirements: Requirements, path: string):
 }
 
 function allows(line: string, version: string): boolean {
-  // An exact pin is padded, so that ==2.5 does not match 2.5.2.
-  const specifier = line.replace(/^[\w.-]+|\[.*?\]|[()\s]/g, "").replace(/^==[\d.]+$/, "$&.0.0");
+  const specifier = line.replace(/^[\w.-]+|\[.*?\]|[()\s]/g, "");
   return specifier === "" || satisfies(version, specifier);
 }
 

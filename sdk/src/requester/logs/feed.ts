@@ -1,4 +1,4 @@
-import { sleep } from "../../abort.ts";
+import pTimeout from "p-timeout";
 import { fetchLogPage, type LogQuery, logServicesOf, type StoredLogChunk } from "../../logs/http.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -55,9 +55,7 @@ export class LogFeed {
       const tooOld = storageError("STORAGE_NOT_FOUND", "The job's storage service keeps no logs.", undefined, hint);
       throw errors.find((error) => !isNotFound(error)) ?? tooOld;
     });
-    const answered = new AbortController();
-    await Promise.race([Promise.allSettled(readings), sleep(this.#patienceMs, answered.signal)]);
-    answered.abort();
+    await pTimeout(Promise.allSettled(readings), { milliseconds: this.#patienceMs, message: false });
     await Promise.allSettled(this.#services.map(({ isAnswering, reading }) => isAnswering && reading));
     this.#patienceMs = PATIENCE_MS.later;
     return this.#arrived.splice(0);

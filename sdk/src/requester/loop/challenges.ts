@@ -1,4 +1,5 @@
-import { LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import pTimeout from "p-timeout";
+import { sleep } from "../../abort.ts";
 import { backoffDelay } from "../../backoff.ts";
 import { getWindowEnd } from "../../client/actions/market/batches.ts";
 import type { Client } from "../../client/client.ts";
@@ -103,8 +104,8 @@ export class Challenges {
   /** A full disk or a long outage must not get a detected forgery paid: waits for up to a window, except after a timeout. */
   async endAfter(error: unknown, spec: JobSpec): Promise<void> {
     if (error instanceof ConunError && error.code === "TIMED_OUT") return;
-    const window = Math.min(LONGEST_TIMER_MS, windowSeconds(spec) * 1000);
-    await Promise.race([this.end(), sleep(window, this.#parts.signal)]);
+    const milliseconds = Math.max(1, windowSeconds(spec) * 1000);
+    await pTimeout(this.end(), { milliseconds, message: false, signal: this.#parts.signal });
   }
 
   async #challengeAll(jobId: JobId, found: readonly WrongResult[]): Promise<void> {

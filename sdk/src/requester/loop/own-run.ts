@@ -1,4 +1,5 @@
-import { eitherSignal, LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import pTimeout from "p-timeout";
+import { eitherSignal } from "../../abort.ts";
 import { describeError } from "../../errors/describe.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
@@ -131,8 +132,8 @@ export class OwnRun {
       read.resolve();
       // This also runs when the caller leaves its loop. `settle` repeats a report that fails here.
       const reported = challenges.end().then(() => this.#log.report(signal));
-      const left = Math.max(0, Math.min(LONGEST_TIMER_MS, deadline - performance.now()));
-      await Promise.race([reported, sleep(left, signal)]).catch(() => undefined);
+      const milliseconds = Math.max(1, deadline - performance.now());
+      await pTimeout(reported, { milliseconds, signal }).catch(() => undefined);
       over.abort();
       await challenges.end();
       this.#challenges.delete(challenges);

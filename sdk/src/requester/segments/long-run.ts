@@ -1,6 +1,7 @@
 // Loaded on demand. It takes jobs from its caller, because importing `Job` here would split the SDK's entry into more files.
 
 import pLimit from "p-limit";
+import pTimeout from "p-timeout";
 import { sleep } from "../../abort.ts";
 import { transfer } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";
@@ -225,7 +226,7 @@ class Run implements LongRun {
         if (drive && isDone(view.first.state, view.now)) await this.#closeFirst(signal);
         // The loop's last steps renew the pins and return the gas.
         if (driver?.loop !== undefined && state.status !== "cancelled" && !isOwed)
-          await Promise.race([driver.loop, sleep(STORAGE_PATIENCE_MS, signal)]);
+          await pTimeout(driver.loop, { milliseconds: STORAGE_PATIENCE_MS, message: false, signal });
         return;
       }
     } finally {

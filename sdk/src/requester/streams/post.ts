@@ -1,6 +1,6 @@
 /** Posts the jobs of a stream out of its budget. */
 
-import { sleep } from "../../abort.ts";
+import pRetry from "p-retry";
 import { isContractError } from "../../errors/contracts.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
@@ -15,7 +15,7 @@ import type { StreamParts, StreamTask } from "./types.ts";
 import type { Unsealed } from "./unsealed.ts";
 
 /** Another program may hold the quota for a moment. */
-const SEAL_RETRIES = { times: 4, pauseMs: 5_000 } as const;
+const SEAL_RETRIES = { retries: 4, minTimeout: 5_000, factor: 1 } as const;
 
 /** Posting such a job again could pay its tasks twice. */
 const mayBePosted = (error: unknown): boolean =>
@@ -32,16 +32,10 @@ export async function postSeal(
   const hold = budget.hold(planned.budget);
   // A deterministic task gives the same result on whichever worker.
   const exclude = terms.isDeterministic ? planned.exclude : [...(planned.exclude ?? []), ...channel.outsiders];
-  for (let retries = 0; ; retries++) {
-    try {
-      const inputs = tasks.map(({ input }) => input);
-      const job = await conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED, exclude }));
-      return { job, tasks, hold, isSeal: true };
-    } catch (error) {
-      if (mayBePosted(error) || retries === SEAL_RETRIES.times) throw error;
-      await sleep(SEAL_RETRIES.pauseMs);
-    }
-  }
+  const inputs = tasks.map(({ input }) => input);
+  const post = async () => conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED, exclude }));
+  const job = await pRetry(post, { ...SEAL_RETRIES, shouldRetry: ({ error }) => !mayBePosted(error) });
+  return { job, tasks, hold, isSeal: true };
 }
 
 /** Posts tasks that no worker has. @param granted The job's budget, if the stream has one. */

@@ -1,5 +1,6 @@
 import type { CID } from "multiformats/cid";
 import { backoffDelay } from "../../backoff.ts";
+import { setBounded } from "../../bounded-map.ts";
 import { checkBlock } from "../cid.ts";
 import { type Attempt, allFailed, StorageError, type StorageErrorCode, storageError } from "../errors.ts";
 import { within } from "../signals.ts";
@@ -52,8 +53,7 @@ export class ProviderBook {
     if (code === "STORAGE_NOT_FOUND") return;
     const failures = (this.#entries.get(name)?.failures ?? 0) + 1;
     const pause = code === "STORAGE_CORRUPT" ? CORRUPT_PAUSE : backoffDelay(failures - 1, FIRST_PAUSE, LONGEST_PAUSE);
-    this.#entries.set(name, { failures, badUntil: this.#now() + pause });
-    if (this.#entries.size > MAX_PLACES) this.#entries.delete(this.#entries.keys().next().value as string);
+    setBounded(this.#entries, name, { failures, badUntil: this.#now() + pause }, MAX_PLACES);
   }
 }
 

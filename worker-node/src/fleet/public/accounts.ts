@@ -2,6 +2,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { type Address, encodeJobSpec, type Hex } from "@conun/sdk";
 import { DAY_MS, isBatchOver, max, sum } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
+import { LRUCache } from "lru-cache";
 import { Component } from "../../component.ts";
 import { relaxed } from "../../store/database.ts";
 import { KEEP_SECONDS } from "../../store/retention.ts";
@@ -63,7 +64,7 @@ type RecordedJob = Pick<JobView, "id" | "spec" | "batches" | "mine">;
 export class NodeAccounts extends Component<Parts> {
   readonly store = new AccountStore(this.parts.database);
   readonly now = this.parts.now ?? (() => Date.now());
-  readonly #excludedUnknown = new Map<Address, Exclusion>();
+  readonly #excludedUnknown = new LRUCache<Address, Exclusion>({ maxSize: MAX_UNKNOWN, sizeCalculation: () => 1 });
   /** Every task and every draw asks for them. */
   readonly #standings = new WeakMap<NodeAccount, { readonly standing: Standing; readonly until: number }>();
   isPayoutBlocked = false;
@@ -125,8 +126,6 @@ export class NodeAccounts extends Component<Parts> {
     const now = this.now();
     const exclusion = { excludedFor: reason, evidence: evidence && JSON.stringify(evidence) };
     if (!store.accounts.has(node) && !store.pending.has(node)) {
-      const [oldest = node] = this.#excludedUnknown.keys();
-      if (this.#excludedUnknown.size >= MAX_UNKNOWN) this.#excludedUnknown.delete(oldest);
       this.#excludedUnknown.set(node, exclusion);
       return 0n;
     }
@@ -236,7 +235,7 @@ export class NodeAccounts extends Component<Parts> {
 
   #exclusion(node: Address): Exclusion | undefined {
     const account = this.store.accounts.get(node);
-    return account?.excludedFor === undefined ? this.#excludedUnknown.get(node) : account;
+    return account?.excludedFor === undefined ? this.#excludedUnknown.peek(node) : account;
   }
 
   #isExcluded(node: Address): boolean {

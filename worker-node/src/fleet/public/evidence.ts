@@ -1,6 +1,7 @@
 // What lets an excluded node verify its exclusion: the coordinator names the task and its right result, and the node compares
 // that with its own record of what it answered, and with a replay.
 import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import type { Outcome, Task } from "../../runtime/execute.ts";
 import type { Evidence, ResultSummary } from "./protocol.ts";
 
@@ -27,16 +28,13 @@ export const evidenceOf = ({ index, input, jobId, limits }: Task, truth: Outcome
 
 /** A node's own record of its answers, by {@link taskDigest}. */
 export class AnswerLog {
-  readonly #answers = new Map<string, ResultSummary>();
+  readonly #answers = new LRUCache<string, ResultSummary>({ maxSize: KEPT_ANSWERS, sizeCalculation: () => 1 });
 
   add(digest: string, answer: ResultSummary): void {
-    this.#answers.delete(digest);
     this.#answers.set(digest, answer);
-    const [oldest = digest] = this.#answers.keys();
-    if (this.#answers.size > KEPT_ANSWERS) this.#answers.delete(oldest);
   }
 
   find({ digest }: Evidence): ResultSummary | undefined {
-    return this.#answers.get(digest);
+    return this.#answers.peek(digest);
   }
 }

@@ -5,6 +5,7 @@ import type { OutputsBundle } from "@conun/sdk/internal/storage";
 import { leavesOf } from "@conun/sdk/storage";
 import { type ResultLeaf, resultTree } from "@conun/vm";
 import { ChunkTree } from "@conun/vm/internal";
+import { LRUCache } from "lru-cache";
 import { Component } from "../../component.ts";
 import { remembered } from "../../remembered.ts";
 import { tracedTask } from "../../runtime/dispute-source.ts";
@@ -34,7 +35,7 @@ export class Answers extends Component<
 > {
   /** By request, with those that were made together with it. */
   readonly #made = new Map<Hex, Promise<ReadonlyMap<Hex, Answer>>>();
-  readonly #recomputed = new Map<string, Promise<Revealed>>();
+  readonly #recomputed = new LRUCache<string, Promise<Revealed>>({ max: RECOMPUTED });
 
   /** @param waiting Requests that are not over yet, as they came; those before this one have had their turn. */
   async to(asked: Asked, material: JobMaterial, waiting: () => readonly Asked[]): Promise<Answer> {
@@ -103,10 +104,7 @@ export class Answers extends Component<
     const { results } = this.parts;
     const [leaves, kept] = [await results.leaves(asked), await results.outputs(asked)];
     if (kept !== undefined && leaves !== undefined) return { ...kept, leaves };
-    const again = remembered(this.#recomputed, resultOf(asked), () => this.#recompute(asked, material));
-    const [oldest] = this.#recomputed.keys();
-    if (this.#recomputed.size > RECOMPUTED && oldest !== undefined) this.#recomputed.delete(oldest);
-    return again;
+    return remembered(this.#recomputed, resultOf(asked), () => this.#recompute(asked, material));
   }
 
   async #recompute({ batch }: Demand, material: JobMaterial): Promise<Revealed> {

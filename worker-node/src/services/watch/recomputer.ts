@@ -3,8 +3,10 @@ import { min, totalSteps } from "@conun/sdk/internal";
 import { leavesOf } from "@conun/sdk/storage";
 import { differences, type ResultLeaf } from "@conun/vm";
 import { isResumable } from "@conun/vm/internal";
+import { LRUCache } from "lru-cache";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
+import { remembered } from "../../remembered.ts";
 import { type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, release } from "../../runtime/library.ts";
 import { MAX_REPLAYED_STEPS } from "../../runtime/replay.ts";
@@ -35,9 +37,9 @@ const leafOf = (task: number, outcome: Outcome): ResultLeaf =>
 export class Recomputer extends Component<
   Pick<Shared, "computer" | "library" | "log" | "maxTaskSeconds" | "pool" | "replay">
 > {
-  readonly #materials = new Map<Hex, Promise<Material>>();
+  readonly #materials = new LRUCache<Hex, Promise<Material>>({ max: KEPT, dispose: release });
   /** Whole batches that were run last: one may have several results. */
-  readonly #truths = new Map<string, Recomputed>();
+  readonly #truths = new LRUCache<string, Recomputed>({ max: KEPT });
 
   /**
    * Checks this machine's own leaf before a bond is put behind it. A check that fails or takes too long is dropped: without a
@@ -82,8 +84,6 @@ export class Recomputer extends Component<
     if (known !== undefined) return { ...known, coreSeconds: 0, steps: 0n };
     const truth = await this.some(suspect, [...Array(batchRange(job.spec, batch.batch).count).keys()], signal);
     this.#truths.set(key, truth);
-    const [oldest] = this.#truths.keys();
-    if (this.#truths.size > KEPT && oldest !== undefined) this.#truths.delete(oldest);
     return truth;
   }
 
@@ -131,14 +131,6 @@ export class Recomputer extends Component<
 
   /** Program and inputs of a job; those used last are held. */
   #material({ job }: Suspect, signal: AbortSignal): Promise<Material> {
-    const found = this.#materials.get(job.id) ?? this.parts.library.material(job, signal);
-    this.#materials.delete(job.id);
-    this.#materials.set(job.id, found);
-    found.catch(() => this.#materials.delete(job.id));
-    for (const [oldest, material] of [...this.#materials].slice(0, -KEPT)) {
-      this.#materials.delete(oldest);
-      release(material);
-    }
-    return found;
+    return remembered(this.#materials, job.id, () => this.parts.library.material(job, signal));
   }
 }

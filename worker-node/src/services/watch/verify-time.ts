@@ -1,5 +1,6 @@
 import { batchRange } from "@conun/sdk";
 import { SLOWEST_STEPS } from "@conun/sdk/protocol";
+import { LRUCache } from "lru-cache";
 import { Component } from "../../component.ts";
 import type { Suspect } from "../../strategy/watch.ts";
 import type { Shared } from "../service.ts";
@@ -16,21 +17,18 @@ interface VerifyTimeParts extends Pick<Shared, "concurrency" | "signal"> {
 
 /** Estimates how long results take to verify on this machine. */
 export class VerifyTime extends Component<VerifyTimeParts> {
-  /** Steps a second, by program, the latest last. */
-  readonly #speeds = new Map<string, number>();
+  /** Steps a second, by program, the latest first. */
+  readonly #speeds = new LRUCache<string, number>({ max: KEPT });
 
   /** The latest measured steps a second; 0 before the first measurement. */
   get speed(): number {
-    return [...this.#speeds.values()].at(-1) ?? 0;
+    return [...this.#speeds.values()][0] ?? 0;
   }
 
   record({ job }: Suspect, { steps, coreSeconds }: Pick<Recomputed, "steps" | "coreSeconds">): void {
     if (steps === 0n || coreSeconds <= 0) return;
     const { programId } = job.spec;
-    this.#speeds.delete(programId);
     this.#speeds.set(programId, Number(steps) / coreSeconds);
-    const [oldest = programId] = this.#speeds.keys();
-    if (this.#speeds.size > KEPT) this.#speeds.delete(oldest);
   }
 
   /**
@@ -43,7 +41,7 @@ export class VerifyTime extends Component<VerifyTimeParts> {
     const { count } = batchRange(job.spec, batch.batch);
     const perCore = share / Math.min(count, concurrency);
     const steps = Number(results[0]?.totalSteps ?? 0n);
-    const bySteps = (): number => (perCore * steps) / (this.#speeds.get(job.spec.programId) ?? Number(SLOWEST_STEPS));
+    const bySteps = (): number => (perCore * steps) / (this.#speeds.peek(job.spec.programId) ?? Number(SLOWEST_STEPS));
     let seconds = bySteps();
     for (const length of SLICES) {
       if (fits(seconds) || !fits(0)) break;

@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId } from "@conun/sdk";
 import type { MarketEvent } from "@conun/sdk/internal";
 import { backoffDelay, steadyNow } from "@conun/sdk/internal";
+import pTimeout from "p-timeout";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
@@ -170,10 +170,8 @@ export class Watcher
       if (finding.verdict === "wrong" || finding.verdict === "withheld") {
         // Before the challenge tells everybody where to look; but a challenge in time matters more than its reward.
         const pledged = this.#pledge(suspect, finding.root);
-        await Promise.race([
-          pledged,
-          sleep(Math.min(stepMs(), (window.seconds * 1000) / 2), undefined, { ref: false }),
-        ]);
+        const milliseconds = Math.max(1, Math.min(stepMs(), (window.seconds * 1000) / 2));
+        await pTimeout(pledged, { milliseconds, message: false });
       }
       this.#conclude(suspect, finding);
     } catch (error) {

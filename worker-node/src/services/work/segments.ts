@@ -1,5 +1,6 @@
 import { TrapReason } from "@conun/vm";
 import { isSuspended, leastSegmentSteps } from "@conun/vm/internal";
+import { LRUCache } from "lru-cache";
 import type { Outcome } from "../../runtime/execute.ts";
 
 /** How a resumable program ran on this machine. */
@@ -22,16 +23,13 @@ export const checkpointAllowance = (inputBytes: number): bigint => 4n * leastSeg
 
 /** The latest timing of each resumable program. It outlasts jobs, because every segment of a task is a new job. */
 export class SegmentTimings {
-  readonly #timings = new Map<string, SegmentTiming>();
+  readonly #timings = new LRUCache<string, SegmentTiming>({ max: KEPT });
 
   get(programId: string): SegmentTiming | undefined {
-    return this.#timings.get(programId);
+    return this.#timings.peek(programId);
   }
 
   set(programId: string, timing: SegmentTiming): void {
-    this.#timings.delete(programId);
     this.#timings.set(programId, timing);
-    const [oldest = programId] = this.#timings.keys();
-    if (this.#timings.size > KEPT) this.#timings.delete(oldest);
   }
 }

@@ -4,6 +4,7 @@ import { ConunError, describeError, type Job } from "@conun/sdk";
 import { hasCode, sleep } from "@conun/sdk/internal";
 import { requireNotStopped, streamOfSalt } from "@conun/sdk/internal/pools";
 import type { Conun } from "@conun/sdk/node";
+import pRetry from "p-retry";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { survivingOutages } from "../../../outages.ts";
@@ -21,7 +22,7 @@ import { Slots } from "./slots.ts";
 const POSTINGS_AT_ONCE = 4;
 const CANCELLATIONS_AT_ONCE = 16;
 /** The transaction of an interrupted posting may still be on its way. */
-const CANCEL_PAUSES_MS = [0, 2_000, 4_000];
+const CANCEL_RETRIES = { retries: 2, minTimeout: 2_000 } as const;
 const TEMPORARY = ["DISK_FULL", "CHAIN_UNAVAILABLE", "NETWORK_UNREACHABLE", "STORAGE_TIMEOUT", "STORAGE_UNREACHABLE"];
 const RETRY_MS = 15_000;
 const STOP_POLL_MS = 3_000;
@@ -128,18 +129,14 @@ export class Session {
 
   async #cancel(interrupted: Context, jobId: string, job: Job | undefined): Promise<void> {
     const context = { ...interrupted, signal: new AbortController().signal };
-    let problem = "";
-    for (const pauseMs of CANCEL_PAUSES_MS) {
-      await sleep(pauseMs);
+    const cancel = async (): Promise<void> => {
       using _ = await this.#cancelling.take();
-      try {
-        await cancelJob(context, job ?? (await attachJob(context, this.#conun, jobId)), true);
-        return;
-      } catch (error) {
-        problem = describeError(error).message;
-      }
-    }
-    context.out.note(`warning: ${problem} To stop the job, run: ${COMMAND} job cancel ${jobId} --now`);
+      await cancelJob(context, job ?? (await attachJob(context, this.#conun, jobId)), true);
+    };
+    await pRetry(cancel, CANCEL_RETRIES).catch((error: unknown) => {
+      const problem = describeError(error).message;
+      context.out.note(`warning: ${problem} To stop the job, run: ${COMMAND} job cancel ${jobId} --now`);
+    });
   }
 
   async #watchForStop(): Promise<never> {
