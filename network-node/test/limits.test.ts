@@ -3,9 +3,8 @@ import { expect } from "chai";
 import { encodeRlp, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
 import * as fc from "fast-check";
 import "../../test/lib/seed.ts";
-import { clientOf, collectGarbage } from "@conun/sdk/internal/node";
+import { clientOf, collectGarbage, RateLimit } from "@conun/sdk/internal/node";
 import { until } from "../../test/lib/until.ts";
-import { Allowances } from "../src/gateway/allowances.ts";
 import { DiskBudget } from "../src/gateway/disk-budget.ts";
 import { LIMITS } from "../src/gateway/limits.ts";
 import { LogRanges } from "../src/gateway/log-ranges.ts";
@@ -21,14 +20,14 @@ const MIB = 2 ** 20;
 describe("a validator's limits for clients", () => {
   it("allow so much a second for each client, and more after a rest", () => {
     let now = 100;
-    const allowances = new Allowances(LIMITS.points, () => now);
-    allowances.spend("a", LIMITS.points.burst);
-    expect(allowances.wait("a")).to.equal(0);
-    allowances.spend("a", 2 * LIMITS.points.perSecond);
-    expect(allowances.wait("a")).to.be.closeTo(2, 1e-9);
-    expect(allowances.wait("b")).to.equal(0);
+    const allowances = new RateLimit(LIMITS.points, () => now);
+    allowances.charge("a", LIMITS.points.burst);
+    expect(allowances.debtSeconds("a")).to.equal(0);
+    allowances.charge("a", 2 * LIMITS.points.perSecond);
+    expect(allowances.debtSeconds("a")).to.be.closeTo(2, 1e-9);
+    expect(allowances.debtSeconds("b")).to.equal(0);
     now += 2;
-    expect(allowances.wait("a")).to.equal(0);
+    expect(allowances.debtSeconds("a")).to.equal(0);
   });
 
   it("pause a client's streams beyond its bytes, and leave its calls alone", () => {

@@ -1,6 +1,6 @@
 // Blocks are kept for ever, and gas is nearly free. So each validator accepts only a sustained number of bytes at the
 // lowest tip, and asks a tip that pays for storage beyond it. This is a rule of admission, not of consensus.
-import { Allowances } from "./allowances.ts";
+import { RateLimit } from "@conun/sdk/internal/node";
 import { LIMITS } from "./limits.ts";
 import type { Terms } from "./transaction-terms.ts";
 
@@ -33,16 +33,16 @@ function usedBytes(terms: Terms, { gasUsed, logs }: Receipt): number {
 
 /** Charges each transaction for the most that it could store, and refunds the rest when its receipt is known. */
 export class DiskBudget {
-  readonly #clients: Allowances;
-  readonly #total: Allowances;
+  readonly #clients: RateLimit;
+  readonly #total: RateLimit;
   readonly #receiptsOf: ReceiptsOf;
   readonly #unsettled = new Set<{ client: string; terms: Terms; hash: string; tries: number }>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(receiptsOf: ReceiptsOf, now?: () => number) {
     this.#receiptsOf = receiptsOf;
-    this.#clients = new Allowances(LIMITS.disk, now);
-    this.#total = new Allowances(LIMITS.totalDisk, now);
+    this.#clients = new RateLimit(LIMITS.disk, now);
+    this.#total = new RateLimit(LIMITS.totalDisk, now);
   }
 
   /** The percentage of the shared allowance that is used. Planners lengthen batches by it, before the tip rises. */
@@ -71,8 +71,8 @@ export class DiskBudget {
   }
 
   spend(client: string, bytes: number): void {
-    this.#clients.spend(client, bytes);
-    this.#total.spend(ALL, bytes);
+    this.#clients.charge(client, bytes);
+    this.#total.charge(ALL, bytes);
   }
 
   /** Refunds transactions that were mined. One that stays unmined keeps its full charge, because it may be mined later. */

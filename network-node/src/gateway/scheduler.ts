@@ -1,5 +1,5 @@
 import { performance } from "node:perf_hooks";
-import { Allowances } from "./allowances.ts";
+import { RateLimit } from "@conun/sdk/internal/node";
 import { LIMITS } from "./limits.ts";
 import type { Caps } from "./quota.ts";
 
@@ -29,8 +29,8 @@ export class Scheduler {
   readonly #caps: Caps;
   readonly #speedup: () => number;
   readonly #now: () => number;
-  readonly #time: Allowances;
-  readonly #longTime: Allowances;
+  readonly #time: RateLimit;
+  readonly #longTime: RateLimit;
   readonly #queues = new Map<string, Queue>();
   readonly #taken = new Set<Lane | undefined>();
   #running = 0;
@@ -40,8 +40,8 @@ export class Scheduler {
     this.#caps = caps;
     this.#speedup = speedup;
     this.#now = now;
-    this.#time = new Allowances(LIMITS.time, now);
-    this.#longTime = new Allowances(LIMITS.time, now);
+    this.#time = new RateLimit(LIMITS.time, now);
+    this.#longTime = new RateLimit(LIMITS.time, now);
   }
 
   /** Runs some work when it is the client's turn, and charges the client for its duration. */
@@ -94,6 +94,6 @@ export class Scheduler {
   }
 }
 
-function charge(allowances: Allowances, client: string, seconds: number): void {
-  if (seconds > 0 && allowances.used(client) < MAX_DEBT) allowances.spend(client, seconds);
+function charge(allowances: RateLimit, client: string, seconds: number): void {
+  if (seconds > 0 && allowances.used(client) < MAX_DEBT) allowances.charge(client, seconds);
 }

@@ -1,4 +1,4 @@
-import { Allowances } from "./allowances.ts";
+import { RateLimit } from "@conun/sdk/internal/node";
 import { LIMITS } from "./limits.ts";
 import { Quota } from "./quota.ts";
 
@@ -27,23 +27,23 @@ export interface Usage extends Disposable {
 
 /** What all clients use of a validator's public port. */
 export class Meter {
-  readonly #points = new Allowances(LIMITS.points);
-  readonly #transfer = new Allowances(LIMITS.transfer);
+  readonly #points = new RateLimit(LIMITS.points);
+  readonly #transfer = new RateLimit(LIMITS.transfer);
   readonly #memory = new Quota(LIMITS.memory);
 
   open(client: string): Usage {
     let held = 0;
     return {
       client,
-      wait: () => this.#points.wait(client),
-      spend: (points) => this.#points.spend(client, points),
+      wait: () => this.#points.debtSeconds(client),
+      spend: (points) => this.#points.charge(client, points),
       hold: (bytes) => {
         if (!this.#memory.take(client, bytes)) throw new LimitError("open requests hold too much memory");
         held += bytes;
       },
       transfer: (bytes) => {
-        this.#transfer.spend(client, bytes);
-        return this.#transfer.wait(client);
+        this.#transfer.charge(client, bytes);
+        return this.#transfer.debtSeconds(client);
       },
       [Symbol.dispose]: () => {
         this.#memory.release(client, held);

@@ -51,14 +51,27 @@ export class RateLimit {
 
   /** Whole seconds until a client is served again; zero if it is served now. */
   wait(client: ClientKey): number {
-    if (client === undefined) return 0;
-    const { burst, perSecond } = this.#limits;
-    return Math.max(0, Math.ceil((this.#fullAt.peek(client) ?? 0) - this.#now() - burst / perSecond));
+    return Math.ceil(this.debtSeconds(client));
   }
 
+  /** The exact seconds until a client's bucket is out of debt. */
+  debtSeconds(client: ClientKey): number {
+    return Math.max(0, this.#secondsToFill(client) - this.#limits.burst / this.#limits.perSecond);
+  }
+
+  /** The share of its burst that a client has used; above 1 if it is in debt. */
+  used(client: ClientKey): number {
+    return (this.#secondsToFill(client) * this.#limits.perSecond) / this.#limits.burst;
+  }
+
+  /** Negative points are a refund. */
   charge(client: ClientKey, points: number): void {
     if (client === undefined) return;
     const fullAt = Math.max(this.#fullAt.peek(client) ?? 0, this.#now()) + points / this.#limits.perSecond;
     this.#fullAt.set(client, fullAt);
+  }
+
+  #secondsToFill(client: ClientKey): number {
+    return client === undefined ? 0 : Math.max(0, (this.#fullAt.peek(client) ?? 0) - this.#now());
   }
 }
