@@ -49,6 +49,7 @@ export {
 export { CLOCK } from "./pack/clock.ts";
 export { DIFFERENCES, type DifferenceKind, differenceKind, differenceText } from "./pack/differences.ts";
 export { linkUnmetered, ProgramRefused } from "./pin.ts";
+export { remembering } from "./remember.ts";
 export { cpuStopwatch } from "./run/stopwatch.ts";
 export { EXPORTS, HOST_MODULE } from "./shim/host.ts";
 export { withClockStart, withMovableClock } from "./shim/movable-clock.ts";

@@ -1,9 +1,9 @@
 // How each owner has behaved in the jobs of a run. Pure.
 
+import { remembering } from "@conun/vm/internal";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { RunJob } from "./jobs.ts";
 import type { VerifiedLinks } from "./links.ts";
-import { memoised } from "./memoised.ts";
 import { answerTimeOf } from "./stalls.ts";
 import type { Owner } from "./tally.ts";
 
@@ -29,7 +29,7 @@ export interface Conduct {
   isAbsent(owner: Owner, at: number): boolean;
 }
 
-const revealBlocksOf = memoised(({ timeline }: RunJob["state"]): ReadonlyMap<string, number> => {
+const revealBlocksOf = remembering(({ timeline }: RunJob["state"]): ReadonlyMap<string, number> => {
   const events = timeline.filter((event) => event.name === "ResultRevealed");
   return new Map(events.map(({ batch, slot, turn, log }) => [`${batch} ${slot} ${turn}`, log.blockNumber]));
 });
@@ -70,7 +70,7 @@ function conductIn({ state, stalled, confirmer, excluded, hasLapsed }: LinkedJob
   };
 }
 
-const knownConductIn = memoised(conductIn);
+const knownConductIn = remembering(conductIn);
 
 /** @param jobs Oldest first. */
 export function conductOf(jobs: readonly LinkedJob[]): Conduct {

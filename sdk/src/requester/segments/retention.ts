@@ -1,4 +1,5 @@
 import { type Hex, type ResultLeaf, toHex } from "@conun/vm";
+import { remembering } from "@conun/vm/internal";
 import { mapAtOnce } from "../../concurrent.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -7,7 +8,6 @@ import type { Storages } from "../../storage/storages.ts";
 import type { Segment, SegmentJob } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import type { Chains } from "./chains.ts";
-import { memoised } from "./memoised.ts";
 import type { Poster } from "./post.ts";
 import type { PlacedVote } from "./votes.ts";
 
@@ -15,7 +15,7 @@ import type { PlacedVote } from "./votes.ts";
 const FINAL_AFTER = 3;
 const PINS_AT_ONCE = 4;
 
-const keysOf = memoised(({ outputRoot }: ResultLeaf) => ({ checkpoint: toHex(outputRoot) }));
+const keysOf = remembering(({ outputRoot }: ResultLeaf) => ({ checkpoint: toHex(outputRoot) }));
 
 /** How many of a task's segments, from the first, may have checkpoints that are no longer kept. May be negative. */
 export function releasedCount(segments: readonly Segment[]): number {
