@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { getRawAsset } from "node:sea";
-import { temporaryBeside } from "@conun/sdk/internal/node";
+import { writeAtomicSync } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
 
 /** The path of a file that the single executable contains. It is written into the cache once, whole or not at all. */
@@ -12,13 +12,10 @@ export function unpackedAsset(asset: string, name = asset): string {
   const folder = join(conunPaths().cache, digest.slice(0, 16));
   const path = join(folder, name);
   if (existsSync(path)) return path;
-  const temporary = temporaryBeside(path);
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeFileSync(temporary, content, { flag: "wx", mode: 0o700, flush: true });
-    renameSync(temporary, path);
+    writeAtomicSync(path, content, { mode: 0o700 });
   } catch (error) {
-    rmSync(temporary, { force: true });
     // Windows does not replace a file that another process has just unpacked and loaded.
     if (!existsSync(path)) throw error;
   }

@@ -1,12 +1,12 @@
 import { execFileSync } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
-import { mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, realpath, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { expect } from "chai";
 import { encryptKeystoreJsonSync, Wallet } from "ethers";
-import { writeAtomic } from "../src/node/atomic.ts";
+import { writeAtomic, writeAtomicSync } from "../src/node/atomic.ts";
 import { projectAt } from "../src/node/compile/project.ts";
 import { listLocal } from "../src/node/files/local-files.ts";
 import { firstLine } from "../src/node/first-line.ts";
@@ -334,6 +334,14 @@ describe("local files", () => {
         expect(await writeAtomic(path(name), failing()).catch(({ message }) => message)).to.equal("failed");
       }
       expect([await readdir(folder), await readFile(path("table"), "utf8")]).to.deep.equal([["table"], "old"]);
+    });
+
+    it("get their mode, and leave nothing behind on failure, if they are written synchronously", async () => {
+      await write({ key: "old", "folder/file": "" });
+      writeAtomicSync(path("key"), "new", { mode: 0o600 });
+      expect([await readFile(path("key"), "utf8"), (await stat(path("key"))).mode & 0o777]).to.eql(["new", 0o600]);
+      expect(() => writeAtomicSync(path("folder"), "new")).to.throw("EISDIR");
+      expect(await readdir(folder)).to.have.members(["folder", "key"]);
     });
 
     it("are created by only one of several writers", async () => {

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeAtomicSync } from "@conun/sdk/internal/node";
 import { signerOfKey, storageError } from "@conun/sdk/internal/storage";
 
 /** What signs a service's receipts. */
@@ -17,10 +18,7 @@ const newKey = (): string => `0x${randomBytes(32).toString("hex")}`;
 export function openKeeperKey(dataDir: string | null): KeeperKey {
   if (dataDir === null) return signerOfKey(newKey());
   const file = join(dataDir, "keeper.key");
-  if (!existsSync(file)) {
-    writeFileSync(`${file}.new`, `${newKey()}\n`, { mode: 0o600, flush: true });
-    renameSync(`${file}.new`, file);
-  }
+  if (!existsSync(file)) writeAtomicSync(file, `${newKey()}\n`, { mode: 0o600 });
   const key = readFileSync(file, "utf8").trim();
   try {
     return signerOfKey(key);

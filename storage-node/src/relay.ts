@@ -1,8 +1,9 @@
 import { timingSafeEqual } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { backoffDelay } from "@conun/sdk/internal";
+import { writeAtomicSync } from "@conun/sdk/internal/node";
 import {
   loadRelayed,
   type OpenedRun,
@@ -160,9 +161,7 @@ export class Relay {
 
   #store({ jobId, ...run }: RelayedRun): void {
     if (this.#folder === null) return;
-    const file = join(this.#folder, `${jobId}.json`);
-    writeFileSync(`${file}.new`, JSON.stringify(run), { mode: 0o600, flush: true });
-    renameSync(`${file}.new`, file);
+    writeAtomicSync(join(this.#folder, `${jobId}.json`), JSON.stringify(run), { mode: 0o600 });
   }
 
   #host(hosted: Hosted): void {

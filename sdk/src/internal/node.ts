@@ -21,7 +21,14 @@ export {
   UNDELIVERED,
 } from "../files/stored-output.ts";
 export { pinOfKey } from "../http/pinned-agent.ts";
-export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
+export {
+  isTemporary,
+  requirePrivate,
+  temporaryBeside,
+  writeAtomic,
+  writeAtomicSync,
+  writePrivate,
+} from "../node/atomic.ts";
 export { clientOf, isProxy, isThisMachine } from "../node/client-address.ts";
 export { type ClientKey, Quota, RateLimit } from "../node/client-limits.ts";
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
@@ -84,6 +91,7 @@ export type { FileContent } from "../node/atomic.ts";
 export type { Gpu } from "../node/containers/gpus.ts";
 export type { ContainerCheck } from "../node/containers/self-test.ts";
 export { namesDataFolder } from "../node/containers/sent-files.ts";
+export { acquireLock } from "../node/file-lock.ts";
 export { type CodeLine, readCode } from "../node/images/expectations/code.ts";
 export { readsFileTimes } from "../node/images/file-times.ts";
 export { referenceOf, resolveImage } from "../node/images/reference.ts";

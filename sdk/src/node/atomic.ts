@@ -1,9 +1,10 @@
 import { randomBytes } from "node:crypto";
+import { rmSync, writeFileSync } from "node:fs";
 import { link, lstat, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { failure } from "../errors/failure.ts";
 import { rawPath } from "./raw-path.ts";
-import { renameWhenFree } from "./rename.ts";
+import { renameSyncWhenFree, renameWhenFree } from "./rename.ts";
 
 export type FileContent = string | Uint8Array | Iterable<string> | AsyncIterable<string>;
 
@@ -41,6 +42,22 @@ export async function writeAtomic(
     return true;
   } finally {
     await rm(temporary, { force: true });
+  }
+}
+
+/** The synchronous form of {@link writeAtomic}. It always replaces an existing file. */
+export function writeAtomicSync(
+  path: string,
+  content: string | Uint8Array,
+  { mode = 0o666, flush = true }: Omit<AtomicOptions, "replace"> = {},
+): void {
+  const temporary = temporaryBeside(path);
+  try {
+    writeFileSync(temporary, content, { flag: "wx", mode, flush });
+    renameSyncWhenFree(temporary, path);
+  } catch (error) {
+    rmSync(temporary, { force: true });
+    throw error;
   }
 }
 

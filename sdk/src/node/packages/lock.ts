@@ -1,15 +1,8 @@
-import { mkdir, rm, stat } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { sleep } from "../../abort.ts";
-import { touch } from "../last-use.ts";
+import { join } from "node:path";
+import { acquireLock } from "../file-lock.ts";
 import { conunPaths } from "../paths.ts";
 import { digestOf } from "./download.ts";
 import type { Following } from "./progress.ts";
-
-const POLL_MS = 200;
-const HEARTBEAT_MS = 2_000;
-/** The holder of a lock without a heartbeat for this long was killed or suspended. */
-const STALE_MS = 30_000;
 
 /**
  * Makes the processes of this machine take turns, so that later ones find the first one's work in the cache. That only saves
@@ -17,20 +10,12 @@ const STALE_MS = 30_000;
  */
 export async function withLock<T>(key: unknown, { onProgress, signal }: Following, use: () => Promise<T>): Promise<T> {
   const path = join(conunPaths().cache, "images", "locks", digestOf(JSON.stringify(key)));
-  const release = (): Promise<void> => rm(path, { recursive: true, force: true });
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 }).catch(() => undefined);
-  while (await mkdir(path).catch((error: NodeJS.ErrnoException) => error.code === "EEXIST")) {
-    onProgress?.("waiting for another command that prepares an image", 0);
-    await sleep(POLL_MS, signal);
-    const held = await stat(path).catch(() => undefined);
-    if (held !== undefined && Math.abs(Date.now() - held.mtimeMs) > STALE_MS) await release();
-  }
-  const heartbeat = setInterval(() => void touch(path), HEARTBEAT_MS).unref();
+  const onWait = (): void => onProgress?.("waiting for another command that prepares an image", 0);
+  const lock = await acquireLock(path, { signal, onWait }).catch(() => signal?.throwIfAborted());
   try {
     return await use();
   } finally {
-    clearInterval(heartbeat);
-    await release().catch(() => undefined);
+    await lock?.[Symbol.asyncDispose]().then(undefined, () => undefined);
   }
 }
 

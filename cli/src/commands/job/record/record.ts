@@ -1,10 +1,9 @@
 /** All that this machine knows about a job beyond the chain, in one file per job. */
 
-import { mkdir, readFile, rm, stat } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { RunRecord, RunStore } from "@conun/sdk/internal";
-import { writePrivate } from "@conun/sdk/internal/node";
+import { acquireLock, writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
@@ -15,8 +14,6 @@ import { type CommandIdentity, commandIdentity } from "./folder-state.ts";
 import { seedText } from "./seed.ts";
 
 const VERSION = 1;
-/** A lock of this age was left by a process that died. */
-const STALE_MS = 30_000;
 
 export interface JobRecord extends RunRecord {
   /** The program's name: the chain has only its id. */
@@ -147,7 +144,7 @@ export async function updateRecord(
   change: JobRecord | ((record: JobRecord) => JobRecord),
 ): Promise<void> {
   const path = recordPath(jobId);
-  await using _ = await writing(path, lock(`${path}.lock`));
+  await using _ = await writing(path, acquireLock(`${path}.lock`));
   const before = await readRecord(jobId);
   const record = { version: VERSION, ...before, ...(typeof change === "function" ? change(before) : change) };
   await writing(path, writePrivate(path, `${JSON.stringify(record)}\n`, true));
@@ -155,21 +152,6 @@ export async function updateRecord(
 }
 
 export const records: RunStore = { read: readRecord, update: updateRecord };
-
-async function lock(path: string): Promise<AsyncDisposable> {
-  const release = (): Promise<void> => rm(path, { recursive: true, force: true });
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  for (;;) {
-    try {
-      await mkdir(path);
-      return { [Symbol.asyncDispose]: release };
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
-    }
-    const { mtimeMs = Date.now() } = (await stat(path).catch(() => undefined)) ?? {};
-    await (Math.abs(Date.now() - mtimeMs) > STALE_MS ? release() : sleep(10));
-  }
-}
 
 function textOf(path: string): Promise<string | undefined> {
   return readFile(path, "utf8").catch((error: NodeJS.ErrnoException) =>
