@@ -2,7 +2,6 @@ import { con, type Estimate } from "@conun/sdk";
 import type { TableError } from "@conun/sdk/tables";
 import { cellsOfInput } from "@conun/sdk/tables";
 import { expect } from "chai";
-import { describeSeed, seedIn } from "../src/core/job-seed.ts";
 import { doubtOf } from "../src/core/new-doubt.ts";
 import { type InputKind, type Inputs, inputsOfKind, isProgram, programFrom } from "../src/core/new-draft.ts";
 import { failureOf } from "../src/core/new-failure.ts";
@@ -162,7 +161,6 @@ describe("a draft of a job", () => {
     expect(() => optionsOf({ settings: { seed: String(2n ** 256n) } }, "key")).to.throw(SettingWrong);
     const [first, again, other] = ["a", "a", "b"].map((key) => optionsOf({ settings }, key).seed);
     expect([again === first, other === first]).to.eql([true, false]);
-    expect(seedIn(`${describeSeed(first)}\nSpot checks: confidence 0.99`)).to.equal(String(first));
     const project = `0x${"12".repeat(32)}`;
     expect(optionsOf({ settings, project }, "key"), "projects pay for results by proofs alone").to.include({
       ...{ project, resolver: "proofs" },

@@ -104,7 +104,7 @@ async function publish(url: string, program: Uint8Array, programId: Hex): Promis
   const inputs = seeds.map((seed): TaskInput => ({ stdin: new Uint8Array(0), seed }));
   const [stored, published] = await Promise.all([publishProgram(program, store), publishInputs(inputs, store)]);
   const outputs = { mediaType: "application/octet-stream" };
-  const what = { kind: "conun/job", version: 1, name: "", description: "" } as const;
+  const what = { name: "", description: "" } as const;
   const manifest = await publishJobManifest({ ...what, program: stored, inputs: published.index, outputs }, store);
   const spec = {
     ...{ version: 1, requester: NOBODY, programId, tasksRoot: published.tasksRoot, taskCount: BigInt(inputs.length) },

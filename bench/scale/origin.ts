@@ -81,8 +81,6 @@ export function libraryIn(
 export async function publishJob(program: Uint8Array, storage: Storage, places: string[]): Promise<MaterialJob> {
   const { tasksRoot, index: inputs } = await publishInputs([{ stdin: new Uint8Array() }], storage);
   const about = {
-    kind: "conun/job",
-    version: 1,
     name: "",
     description: "",
     outputs: { mediaType: "text/plain" },

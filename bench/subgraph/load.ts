@@ -56,8 +56,6 @@ export async function runLoad(stage: Stage, load: Load): Promise<readonly string
 async function publish(storage: string, number: number): Promise<string> {
   const file = { cid: "bafkreigh2akiscaildcqabsyg3dfr6chu3fgpregiymsck7e7aqa4s52zy", size: 1000 };
   const manifest = encodeJobManifest({
-    kind: "conun/job",
-    version: 1,
     name: `Job ${number}`,
     description: "",
     program: file,

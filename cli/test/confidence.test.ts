@@ -88,8 +88,8 @@ describe("a job with a confidence", function () {
     const { stderr } = await command("job", "retry", value.jobId, ...again);
     const retry = /posting 1 of 2 tasks again[\s\S]*^job (0x\w+)/m.exec(stderr)?.[1];
     expect(retry, stderr).to.be.a("string");
-    const { description } = await (await (await market.requester(1n)).attach(retry)).manifest();
-    expect(description).to.equal("Spot checks: confidence 0.9");
+    const { confidence } = await (await (await market.requester(1n)).attach(retry)).manifest();
+    expect(confidence).to.equal(0.9);
   });
 
   it("is a key of a pipeline's step", async () => {

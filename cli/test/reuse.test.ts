@@ -23,16 +23,19 @@ const taskOf = (text) => ({ stdin: Buffer.from(text[0]), args: [text] });
 const rows = (texts) => [...texts].map((text, index) => ({ name: `${index}.out`, key: taskKey(taskOf(text)) }));
 
 describe("a container program", () => {
-  it("stays the same work if only the GPU variables that follow from its image change", () => {
+  it("stays the same work if only the GPU toolkit that follows from its image changes", () => {
     const config = { mediaType: "any", digest: `sha256:${"0".repeat(64)}`, size: 1, stored: { cid: "any", size: 1 } };
     const program = {
-      ...{ kind: "conun/container", version: 1, platform: "linux/amd64", config, layers: [], command: ["true"] },
+      ...{ platform: "linux/amd64", config, layers: [], command: ["true"], environment: {} },
       ...{ threads: 1, processes: 1, diskBytes: 1, gpus: 0, gpuMemoryBytes: 0 },
     };
-    const identityOf = (environment) =>
-      programIdentity({ bytes: encodeContainerProgram({ ...program, environment }), traits: {} }, {});
-    expect(identityOf({ CONUN_CUDA: "12.4" })).to.equal(identityOf({}));
-    expect(identityOf({ MODE: "fast" })).not.to.equal(identityOf({}));
+    const identityOf = (changes) =>
+      programIdentity({ bytes: encodeContainerProgram({ ...program, ...changes }), traits: {} }, {});
+    expect(identityOf({ gpuToolkit: { name: "cuda", version: "12.4" } })).to.equal(identityOf({}));
+    expect(identityOf({ environment: { MODE: "fast" } })).not.to.equal(identityOf({}));
+    expect(identityOf({ hasPartialCommand: true }), "as results folders have it").to.equal(
+      "WAEMx2yFD4bSxgpAfspVnF 1 0",
+    );
   });
 });
 

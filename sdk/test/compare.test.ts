@@ -107,12 +107,12 @@ describe("comparing two runs of a task", () => {
 });
 
 describe("the record of a check", () => {
-  it("keeps repeated and scattered tasks, within a manifest's description", () => {
+  it("keeps repeated and scattered tasks, within a manifest", () => {
     const tasks = [7, 7, 8, 9, ...Array.from({ length: MOST_RANGES - 2 }, (_, i) => 1e9 + 2 * i)];
     const record = { purpose: "redo", tasks, tolerance: 0.01, liars: [`0x${"1".repeat(40)}`] };
-    expect(encodeRecord(record).length).to.be.below(10_000);
-    expect(decodeRecord("0x01", encodeRecord(record))).to.deep.equal(record);
-    expect(() => decodeRecord("0x01", "")).to.throw("does not say which tasks");
+    expect(JSON.stringify(encodeRecord(record)).length).to.be.below(10_000);
+    expect(decodeRecord("0x01", { rerun: encodeRecord(record) })).to.deep.equal(record);
+    expect(() => decodeRecord("0x01", {})).to.throw("does not say which tasks");
   });
 });
 

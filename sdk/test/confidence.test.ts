@@ -4,7 +4,7 @@ import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { auditedBatchSize, confidentAuditRate } from "../src/requester/plan/audits.ts";
 import { postedConfidence } from "../src/requester/results/posted-confidence.ts";
 import { assuranceOf, assuranceOfAll, assuranceOfSegments } from "../src/requester/verify/assurance.ts";
-import { checksFor, confidenceOf, describedWith } from "../src/requester/verify/confidence.ts";
+import { checksFor } from "../src/requester/verify/confidence.ts";
 import { weakestOf } from "../src/requester/verify/tally.ts";
 import { WorkerSamples } from "../src/requester/verify/worker-samples.ts";
 import { SimulatedJob } from "./support/simulated-job.ts";
@@ -18,21 +18,11 @@ describe("a confidence", () => {
     expect([0.5, 0.95, 0.99, 0.999999].map(checksFor)).to.deep.equal([7, 29, 44, 132]);
   });
 
-  it("is recorded behind any description", async () => {
-    const confidences = fc.double({ min: 0.5, max: 0.999999, noNaN: true });
-    const property = fc.property(fc.string(), confidences, (text, confidence) => {
-      expect(confidenceOf({ description: describedWith(text, confidence) })).to.equal(confidence);
-      expect(confidenceOf({ description: describedWith(text, undefined) })).to.equal(undefined);
-    });
-    await fc.assert(property);
-    expect(confidenceOf({ description: "Spot checks: confidence 0.9999999999" })).to.equal(undefined);
-  });
-
   it("that could not be read at first fails the checks, instead of being left out", async () => {
     const outage = new Error("down");
     const outcomes = [];
     for (const confidence of [0.99, undefined]) {
-      const answers = [() => Promise.reject(outage), async () => ({ description: describedWith("", confidence) })];
+      const answers = [() => Promise.reject(outage), async () => ({ confidence })];
       const data = { manifest: () => answers.shift()(), source: () => ({ job: async () => "material" }) };
       const { source } = await postedConfidence(data, undefined);
       outcomes.push(await source.job("0x01").catch((error) => error));

@@ -97,10 +97,10 @@ describe("a worker's mounts", function () {
     });
   }
 
-  it("have plain names, in a program that earlier releases refuse", async () => {
+  it("have plain names", async () => {
     const program = await bench.program();
     const bytes = withResources(encodeContainerProgram({ ...program, mounts: ["b"] }), { mounts: ["b", "a"] });
-    expect(decodeContainerProgram(bytes)).to.deep.include({ version: 2, mounts: ["a", "b"] });
+    expect(decodeContainerProgram(bytes)).to.deep.include({ mounts: ["a", "b"] });
     for (const name of ["", "..", "a/b", "a,rw", "a\n", "x".repeat(33)])
       expect(() => encodeContainerProgram({ ...program, mounts: [name] })).to.throw("Not a valid");
   });

@@ -101,18 +101,18 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
 
   it("ends a task whose packages cannot use its GPU, which an older worker may give it", async () => {
     const program = decodeContainerProgram(await build());
-    const runWith = async (gpus, environment) =>
-      (await load(encodeContainerProgram({ ...program, gpus, environment })))("print('ran')");
-    for (const [environment, words] of [
-      [{ CONUN_CUDA: "13.0" }, "need CUDA 13, and NVIDIA's driver cannot be loaded"],
-      [{ CONUN_ROCM: "6.4" }, "need ROCm, and this task has no AMD GPU"],
+    const runWith = async (gpus, gpuToolkit) =>
+      (await load(encodeContainerProgram({ ...program, gpus, gpuToolkit })))("print('ran')");
+    for (const [gpuToolkit, words] of [
+      [{ name: "cuda", version: "13.0" }, "need CUDA 13, and NVIDIA's driver cannot be loaded"],
+      [{ name: "rocm", version: "6.4" }, "need ROCm, and this task has no AMD GPU"],
     ]) {
-      expect(await runWith(1, environment))
+      expect(await runWith(1, gpuToolkit))
         .to.include({ ending: 1, stdout: "" })
         .and.property("log")
         .includes(words);
     }
-    expect(await runWith(0, { CONUN_CUDA: "13.0" })).to.include({ ending: 0, stdout: "ran\n" });
+    expect(await runWith(0, { name: "cuda", version: "13.0" })).to.include({ ending: 0, stdout: "ran\n" });
   });
 
   it("runs the guide's example", async () => {

@@ -25,7 +25,7 @@ import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
 import { decodeFileList, filesArgument, isOutputPath } from "../src/files/file-list.ts";
-import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.ts";
+import { hasStoredOutput } from "../src/files/stored-output.ts";
 import { findProgram } from "../src/node/containers/host.ts";
 import { hashFile } from "../src/node/files/describe.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
@@ -94,11 +94,11 @@ describe("the container runtime", function () {
   describe("with files", () => {
     const stored = (content) => bench.storage.put(Buffer.from(content));
     const storeFiles = (paths) => Promise.all(paths.map((path) => stored(readFileSync(path))));
-    const open = { storeFiles, limits: { outputBytes: OPEN_OUTPUT_LIMIT } };
+    const open = { storeFiles, limits: { outputBytes: 10 * MIB } };
     let withFiles: Executable;
 
     before(async () => {
-      withFiles = await bench.load(runtime, { inputBytes: 20 * MIB, diskBytes: 24 * MIB });
+      withFiles = await bench.load(runtime, { inputBytes: 20 * MIB, diskBytes: 24 * MIB }, { storesFiles: true });
     });
     after(() => withFiles[Symbol.dispose]());
 
@@ -132,8 +132,8 @@ describe("the container runtime", function () {
       expect((await run("cat /dev/zero", open, withFiles)).ending).to.equal("diskLimit");
       expect((await run(`${zeros(13)}; ${zeros(13)} > /tmp/a`, open, withFiles)).ending).to.equal("diskLimit");
       expect((await run(`${zeros(11)}; exit 3`, open, withFiles)).ending).to.equal(3);
-      const chosen = { storeFiles, limits: { outputBytes: 10 * MIB } };
-      expect((await run(zeros(11), chosen, withFiles)).ending).to.equal("outputLimit");
+      using limited = await bench.load(runtime, { diskBytes: 24 * MIB });
+      expect((await run(zeros(11), open, limited)).ending).to.equal("outputLimit");
     });
 
     /** The result as a requester gets it. */

@@ -8,7 +8,7 @@ import { GpuHealth } from "../src/node/containers/gpu-health.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
 import { nvidiaOf } from "../src/node/containers/nvidia.ts";
 import { cudaFor, cudaOfPackages, steeringsFor } from "../src/node/images/cuda.ts";
-import { gpuVariablesOf, rocmOfPackages } from "../src/node/images/gpu-needs.ts";
+import { gpuToolkitOf, rocmOfPackages } from "../src/node/images/gpu-needs.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { targetOf } from "../src/node/images/target.ts";
 import { containerTraits, decodeContainerProgram } from "../src/runtimes/container-program.ts";
@@ -143,17 +143,17 @@ describe("CUDA versions", () => {
 
 describe("what an image needs of a GPU", () => {
   const needsOf = (entries, options = {}) =>
-    gpuVariablesOf(Object.fromEntries(entries.map((one) => one.split(/=(.*)/, 2))), options);
+    gpuToolkitOf(Object.fromEntries(entries.map((one) => one.split(/=(.*)/, 2))), options);
 
   it("is what it declares, or else what its maker's variables say", () => {
     for (const [variables, expected] of [
-      [["CUDA_VERSION=12.4.1"], { CONUN_CUDA: "12.4" }],
-      [["NVIDIA_REQUIRE_CUDA=cuda>=11.8 brand=tesla,driver>=470"], { CONUN_CUDA: "11.8" }],
-      [["CUDA_VERSION=13.0.1", "CONUN_CUDA=12.8"], { CONUN_CUDA: "12.8" }],
-      [["CUDA_VERSION=13.0.1", "CONUN_CUDA="], {}],
-      [["ROCM_VERSION=6.4.1"], { CONUN_ROCM: "6.4" }],
-      [["PATH=/opt/rocm/bin:/bin"], { CONUN_ROCM: "any" }],
-      [["CUDA_VERSION=12.4.1", "ROCM_PATH=/opt/rocm"], {}],
+      [["CUDA_VERSION=12.4.1"], { name: "cuda", version: "12.4" }],
+      [["NVIDIA_REQUIRE_CUDA=cuda>=11.8 brand=tesla,driver>=470"], { name: "cuda", version: "11.8" }],
+      [["CUDA_VERSION=13.0.1", "CONUN_CUDA=12.8"], { name: "cuda", version: "12.8" }],
+      [["CUDA_VERSION=13.0.1", "CONUN_CUDA="], undefined],
+      [["ROCM_VERSION=6.4.1"], { name: "rocm", version: "6.4" }],
+      [["PATH=/opt/rocm/bin:/bin"], { name: "rocm", version: "any" }],
+      [["CUDA_VERSION=12.4.1", "ROCM_PATH=/opt/rocm"], undefined],
     ]) {
       expect(needsOf(variables), variables.join()).to.deep.equal(expected);
     }

@@ -48,11 +48,9 @@ describe("the draws of a running job", () => {
 describe("checks beside a job", function () {
   this.timeout(120_000);
   const scene = poolScene();
-  const isCheck = ({ description }) => description.includes('"check"');
-  const checked = () =>
-    scene.lab.jobs.filter(isCheck).map(({ id, description }) => decodeRecord(id, description).tasks);
-  const inBackground = () =>
-    scene.lab.jobs.filter(isCheck).filter(({ id, description }) => decodeRecord(id, description).background);
+  const isCheck = ({ rerun }) => rerun?.purpose === "check";
+  const checked = () => scene.lab.jobs.filter(isCheck).map((job) => decodeRecord(job.id, job).tasks);
+  const inBackground = () => scene.lab.jobs.filter(isCheck).filter(({ rerun }) => rerun.background);
   const post = (scripts, count, options = {}) =>
     scene.post(
       scripts.map((script) => ({ ...script, pauseMs: 1_000 })),

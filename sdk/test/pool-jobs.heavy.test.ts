@@ -100,7 +100,7 @@ describe("spot checks in a pool", function () {
   });
 
   it("outvotes a member that is wrong in the job and right when it is asked again", async () => {
-    const sly = { run: (stdin, { description }) => (description === "" ? garbage : honest).run(stdin) };
+    const sly = { run: (stdin, { rerun }) => (rerun === undefined ? garbage : honest).run(stdin) };
     const { results, verdict } = await run(await post([sly, honest], 4));
     expect(verdict.liars).to.deep.equal([scene.lab.owners[0]]);
     expect(results.filter(isRight)).to.have.length(4);

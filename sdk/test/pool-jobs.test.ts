@@ -6,7 +6,7 @@ import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { encodeAttachments } from "../src/files/attachments.ts";
 import { encodeFileList } from "../src/files/file-list.ts";
-import { STORED_OUTPUT_CODE } from "../src/files/stored-output.ts";
+import { STORED_SUCCESS } from "../src/files/stored-output.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
 import { resolveOptions } from "../src/requester/plan/resolve.ts";
@@ -34,6 +34,18 @@ describe("jobs in a pool", function () {
   this.timeout(120_000);
   const scene = poolScene();
   const { post, run, readAnew, purposes } = scene;
+
+  for (const [limits, storesFiles] of [
+    [undefined, true],
+    [{ outputBytes: 10 * 2 ** 20 }, undefined],
+  ]) {
+    it(`${storesFiles ? "store" : "with an output limit do not store"} large outputs as files, like their checks`, async () => {
+      await run(await post([honest, honest], 2, { limits, description: '{"purpose":"trial","tasks":[[0,2]]}' }));
+      expect(new Set(purposes())).to.deep.equal(new Set(["job", "check"]));
+      for (const { spec, outputs } of scene.lab.jobs)
+        expect([spec.limits.outputBytes, outputs.storesFiles]).to.deep.equal([10_485_760n, storesFiles]);
+    });
+  }
 
   describe("planning", () => {
     let pool: number;
@@ -132,7 +144,7 @@ describe("jobs in a pool", function () {
           threads: 8,
           gpus: 1,
           gpuMemoryBytes: 16 * 2 ** 30,
-          environment: { CONUN_CUDA: "13.2" },
+          gpuToolkit: { name: "cuda", version: "13.2" },
         });
         const error = await refusal(scene.conun.map(large, ["1"], { pool, limits: { memoryBytes: 9 * 2 ** 30 } }));
         expect(error.code).to.equal("POOL_UNFIT");
@@ -159,8 +171,8 @@ describe("jobs in a pool", function () {
         "an unknown card": { gpus: [{ model: "A100", memory: 1 }] },
       };
       const [{ operator, profile }] = scene.workers;
-      const verdict = async (environment) => {
-        const program = await containerProgram(scene.bench, { gpus: 1, environment });
+      const verdict = async (gpuToolkit) => {
+        const program = await containerProgram(scene.bench, { gpus: 1, gpuToolkit });
         return scene.conun.estimate(program, ["1"], { pool }).then(
           () => "fits",
           ({ code, message }) => `${code} ${/1 worker has (no \w+ GPU)/.exec(message)?.[1]}`,
@@ -170,7 +182,10 @@ describe("jobs in a pool", function () {
       try {
         for (const [name, offer] of Object.entries(offers)) {
           await setWorkerProfile(operator, { profile: { containers: { ...CAPACITY, ...offer } } });
-          verdicts[name] = [await verdict({ CONUN_CUDA: "13.0" }), await verdict({ CONUN_ROCM: "6.4" })].join(", ");
+          verdicts[name] = [
+            await verdict({ name: "cuda", version: "13.0" }),
+            await verdict({ name: "rocm", version: "6.4" }),
+          ].join(", ");
         }
       } finally {
         await setWorkerProfile(operator, { profile });
@@ -292,11 +307,7 @@ describe("jobs in a pool", function () {
       ["on one member only", [broken, idle], 22],
       ["while others still run", [{ ...honest, stalls: () => "claimed" }, broken, broken], 22],
       ["but for one", [broken, { run: (stdin) => (stdin === "20" ? honest : broken).run(stdin) }, idle], 22],
-      [
-        "only in appearance, as large outputs do",
-        [{ run: () => ({ ...printed(""), kind: "trapped", code: STORED_OUTPUT_CODE }) }],
-        33,
-      ],
+      ["only in appearance, as large outputs do", [{ run: () => ({ ...printed(""), ...STORED_SUCCESS }) }], 33],
       ["with `trialMayFail`", [broken], 33, { trialMayFail: true }],
       ["without `trial`", [broken], 33, { trial: false }],
     ]) {
@@ -330,7 +341,7 @@ describe("jobs in a pool", function () {
       run(stdin) {
         const { output, ...result } = printed(print(stdin));
         const attached = Buffer.concat([output, encodeAttachments({ resumed: true })]);
-        return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, output: attached };
+        return { ...result, ...STORED_SUCCESS, output: attached };
       },
     });
     const job = await post([resuming((stdin) => `header\nheader\n${stdin}`), honest, rounding], 3);
@@ -352,7 +363,7 @@ describe("jobs in a pool", function () {
         const stream = await scene.bench.storage.storage.put(output);
         cids.push(stream.cid);
         const list = encodeFileList({ stream, files: [], folders: [] });
-        return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, output: encode(list) };
+        return { ...result, ...STORED_SUCCESS, output: encode(list) };
       },
     });
     const job = await post([honest, rounding].map(storing), 4);

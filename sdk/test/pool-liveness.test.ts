@@ -34,7 +34,7 @@ describe("a pool's job with offline workers", function () {
     dead.add(at);
     return passMinute();
   }
-  const purposeOf = ({ description }) => (description === "" ? "job" : JSON.parse(description).purpose);
+  const purposeOf = ({ rerun }) => rerun?.purpose ?? "job";
   /** The member with this index, which dies in its first job of a purpose. */
   const dying = (at, purpose = "job", stage = "claimed", script = honest) => ({
     ...script,

@@ -137,7 +137,7 @@ describe("the logs of a pool's job", function () {
   });
 
   it("follows a task into its backup", async () => {
-    const job = await post([{ ...honest, stalls: ({ description }) => (description ? undefined : "released") }], 1);
+    const job = await post([{ ...honest, stalls: ({ rerun }) => (rerun ? undefined : "released") }], 1);
     await job.wait({ until: (_, { batches }) => batches.size > 0 });
     await logInputs();
     const ends = job.logs({ follow: true, text: false });

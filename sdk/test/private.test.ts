@@ -1,7 +1,8 @@
 import { createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
 import { inputRegion, toHex } from "@conun/vm";
 import { concat, toBytes } from "@conun/vm/internal";
-import { bech32 } from "@scure/base";
+import { base64, bech32 } from "@scure/base";
+import { Encrypter } from "age-encryption";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { AccountKey, accountKeyOf, stableAccountKeyOf } from "../src/private/account-key.ts";
@@ -177,6 +178,20 @@ describe("private jobs: keys and envelope", () => {
     expect([isPrivate(spec), isPrivate(opened.plainSpec)]).to.deep.equal([true, false]);
     expect(opened.plainSpec.limits.outputBytes).to.equal(100n);
     expect((await failureOf(PrivateJob.open(late, spec, { envelope }))).code).to.equal("JOB_PRIVATE");
+
+    const content = JSON.parse(
+      Buffer.from(await (await accountKeyOf(member)).decrypt(base64.decode(envelope))).toString(),
+    );
+    const description = "Sealed tasks: 0x0123456789=5";
+    const sealInVersion = async (version) => {
+      const encrypter = new Encrypter();
+      encrypter.addRecipient(publicKey);
+      const file = await encrypter.encrypt(
+        JSON.stringify({ ...content, version, secrets: { ...secrets, description } }),
+      );
+      return (await PrivateJob.open(member, spec, { envelope: base64.encode(file) })).labels.seal;
+    };
+    expect([await sealInVersion(1), await sealInVersion(2)]).to.deep.equal([[["0x0123456789", 5]], undefined]);
 
     const specs = [{ requester: account(2) }, { programId: word(8) }, { tasksRoot: word(8) }, { bond: 1n }];
     const others = [

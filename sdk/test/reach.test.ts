@@ -26,7 +26,7 @@ async function manifestAt() {
   const { url, storage } = await bench.service();
   const stored = { cid: CID, size: 1 };
   const manifest = { name: "", description: "", program: stored, inputs: stored, outputs: { mediaType: "text/plain" } };
-  const { cid, digest } = await publishJobManifest({ kind: "conun/job", version: 1, ...manifest }, storage);
+  const { cid, digest } = await publishJobManifest(manifest, storage);
   return { url, cid, digest, storage };
 }
 

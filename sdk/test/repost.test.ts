@@ -117,7 +117,7 @@ describe("a task that ran out of steps", function () {
     const onRepost = (repost: Repost) => repost.kind === "posted" && again.resolve(conun.attach(repost.jobId));
     await Promise.all([firstOf(await conun.withReposts(first, { onRepost })), again.promise.then(work)]);
     expect((await again.promise).spec.limits).to.include({ pages: 256n, outputBytes: 4_096n });
-    const labels = { name: "mixing", description: "Spot checks: confidence 0.9" };
+    const labels = { name: "mixing", description: "", confidence: 0.9 };
     expect(await (await again.promise).manifest()).to.include(labels);
   });
 

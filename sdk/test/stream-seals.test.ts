@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { Wallet, ZeroHash } from "ethers";
 import * as fc from "fast-check";
-import { CHANNEL_LIMITS, describeSeal, sealedTasksIn } from "../src/mailbox/channel-protocol.ts";
+import { CHANNEL_LIMITS, encodeSeal, sealedTasksIn } from "../src/mailbox/channel-protocol.ts";
 import { nextSeal, SEAL_MS } from "../src/requester/streams/schedule.ts";
 import { streamSalt } from "../src/requester/track/stream-link.ts";
 
@@ -35,18 +35,18 @@ describe("the seals of a task stream", () => {
     expect(nextSeal(tasks, 0, false)).to.include({ batchSize: 30 });
   });
 
-  it("fit into a description, which counts only in a stream's job of that size", () => {
+  it("fit into a manifest, and count only in a stream's job of that size", () => {
     const requester = Wallet.createRandom().address;
     const tasks = Array.from({ length: CHANNEL_LIMITS.sealTasks }, (_, at) => ({
       holder: "0x0123456789",
       task: 2 ** 32 - at,
     }));
-    const description = describeSeal(tasks);
+    const manifest = { seal: encodeSeal(tasks) };
     const salt = streamSalt({ id: "a".repeat(20), channel: "b".repeat(8) }, ZeroHash);
     const spec = { requester, salt, taskCount: BigInt(tasks.length) };
-    expect(description).to.have.length.below(10_000);
-    expect(sealedTasksIn(spec, description)).to.deep.equal(tasks);
-    expect(sealedTasksIn({ ...spec, taskCount: 401n }, description)).to.equal(undefined);
-    expect(sealedTasksIn({ ...spec, salt: ZeroHash }, description)).to.equal(undefined);
+    expect(JSON.stringify(manifest)).to.have.length.below(12_000);
+    expect(sealedTasksIn(spec, manifest)).to.deep.equal(tasks);
+    expect(sealedTasksIn({ ...spec, taskCount: 401n }, manifest)).to.equal(undefined);
+    expect(sealedTasksIn({ ...spec, salt: ZeroHash }, manifest)).to.equal(undefined);
   });
 });

@@ -4,7 +4,6 @@ import { NetworkLookup } from "@conun/sdk/internal/pools";
 import {
   type GroupStatus,
   httpStorage,
-  MANIFEST_VERSION,
   type Storage,
   type StorageLogger,
   type StorageService,
@@ -159,7 +158,6 @@ class Service implements StorageService {
         status: () => ({
           ...this.#node.status(),
           ...offered,
-          manifestVersion: MANIFEST_VERSION,
           url: this.url,
           group: group?.status(),
           room: group?.funding?.room,

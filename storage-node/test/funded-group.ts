@@ -101,8 +101,7 @@ export class FundedGroup {
       }
       const committed = [];
       for (const job of due) {
-        const { description } = await job.manifest();
-        const links = /Links: (\S+)/.exec(description)?.[1];
+        const links = (await job.manifest()).continues?.links;
         const isConfirmation = links && Buffer.from(await member.client.get(links)).includes("confirmer");
         const worker = workers[isConfirmation ? 1 : 0];
         const { id: jobId, spec, hint } = job;

@@ -24,7 +24,7 @@ const CID = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";
 const HASH = `0x${"1a".repeat(32)}`;
 const STORED = { cid: CID, size: 0 };
 const MANIFEST = {
-  ...{ kind: "conun/job", version: 1, name: "n", description: "d" },
+  ...{ kind: "conun/job", version: 3, name: "n", description: "d" },
   ...{ program: STORED, inputs: STORED, outputs: { mediaType: "text/plain" } },
 };
 const INDEX = { kind: "conun/inputs", version: 1, taskCount: 1, chunkTasks: 1, chunks: [{ ...STORED, root: HASH }] };

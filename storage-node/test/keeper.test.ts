@@ -96,10 +96,7 @@ describe("a storage service as keeper", () => {
     await failsWith("STORAGE_DENIED", fetchReceipt(service.url, wanted));
     const inputs = { cid: await contentCid(noise(5, 1)), size: 5 };
     const text = { name: "", description: "", outputs: { mediaType: "text/plain" } };
-    const { cid } = await publishJobManifest(
-      { kind: "conun/job", version: 1, ...text, program: stored, inputs },
-      owner,
-    );
+    const { cid } = await publishJobManifest({ ...text, program: stored, inputs }, owner);
     const sizes = { taskCount: 2, batchSize: 1, outputBytes: 10 };
     await owner.expectOutputs({ ...PLACE, manifest: cid, ends: LATE, until: LATE, ...sizes });
     await failsWith("STORAGE_NOT_FOUND", fetchReceipt(service.url, wanted));

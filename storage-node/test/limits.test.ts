@@ -178,10 +178,7 @@ describe("storage limits: disk", () => {
     const client = httpStorage({ url: service.url, token: "secret" });
     const part = { cid: await contentCid(noise(5, 1)), size: 5 };
     const text = { name: "", description: "", outputs: { mediaType: "text/plain" } };
-    const { cid } = await publishJobManifest(
-      { kind: "conun/job", version: 1, ...text, program: part, inputs: part },
-      client,
-    );
+    const { cid } = await publishJobManifest({ ...text, program: part, inputs: part }, client);
     const expectJob = (i) =>
       client.expectOutputs({
         ...{ jobId: `0x${`${i}`.padStart(64, "0")}`, chainId: 1, market: `0x${"2b".repeat(20)}`, manifest: cid },

@@ -73,7 +73,7 @@ class UploadFixture {
     const tasks = Array.from({ length: 10 }, (_, i) => ({ stdin: noise(20, seed + 1 + i) }));
     const { index: inputs } = await publishInputs(tasks, requester, { chunkTasks: 4 });
     const text = { name: "", description: "", outputs: { mediaType: "text/plain" } };
-    return { kind: "conun/job", version: 1, ...text, program, inputs };
+    return { kind: "conun/job", version: 3, ...text, program, inputs };
   }
 
   hold(batch: number, slot: number, held: Partial<HeldAssignment> = {}): void {

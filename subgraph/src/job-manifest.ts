@@ -7,6 +7,7 @@ const MAX_BYTES = 65_536;
 const MAX_NAME = 200;
 const MAX_DESCRIPTION = 10_000;
 const MAX_MEDIA_TYPE = 200;
+const VERSION = 3;
 
 /** Reads a manifest of strangers: what is not one (docs/design/formats.md, section 7) leaves no entity. */
 export function handleJobManifest(content: Bytes): void {
@@ -16,13 +17,15 @@ export function handleJobManifest(content: Bytes): void {
   if (parsed.value.kind != JSONValueKind.OBJECT) return;
   const fields = parsed.value.toObject();
   const added = addedKeys(fields);
-  if (added < 0 || fields.entries.length != 7 + added || textAt(fields, "kind", MAX_NAME) != "conun/job") return;
-  if (sizeAt(fields, "version") != (added == 0 ? 1 : 2)) return;
+  const isCurrent = sizeAt(fields, "version") == VERSION;
+  if (added < 0 || (!isCurrent && sizeAt(fields, "version") != (added == 0 ? 1 : 2))) return;
+  const annotations = isCurrent ? annotationKeys(fields) : 0;
+  if (fields.entries.length != 7 + added + annotations || textAt(fields, "kind", MAX_NAME) != "conun/job") return;
   const name = textAt(fields, "name", MAX_NAME);
   const description = textAt(fields, "description", MAX_DESCRIPTION);
   const program = objectOf(fields.get("program"), 2);
   const inputs = objectOf(fields.get("inputs"), 2);
-  const outputs = objectOf(fields.get("outputs"), 1);
+  const outputs = objectOf(fields.get("outputs"), isCurrent && storesFiles(fields) ? 2 : 1);
   if (name === null || description === null || program === null || inputs === null || outputs === null) return;
   const programCid = textAt(program, "cid", LONGEST_CID);
   const inputsCid = textAt(inputs, "cid", LONGEST_CID);
@@ -52,6 +55,24 @@ function addedKeys(fields: TypedMap<string, JSONValue>): i32 {
   if (exclude !== null && exclude.kind != JSONValueKind.ARRAY) return -1;
   if (envelope !== null && envelope.kind != JSONValueKind.STRING && objectOf(envelope, 2) === null) return -1;
   return (blobs === null ? 0 : 1) + (exclude === null ? 0 : 1) + (envelope === null ? 0 : 1);
+}
+
+/** How many annotations a manifest has. They are not indexed, so their values are not checked. */
+function annotationKeys(fields: TypedMap<string, JSONValue>): i32 {
+  const keys = ["confidence", "seed", "retryOf", "rerun", "seal", "continues"];
+  let count = 0;
+  for (let i = 0; i < keys.length; i++) {
+    if (fields.isSet(keys[i])) count++;
+  }
+  return count;
+}
+
+function storesFiles(fields: TypedMap<string, JSONValue>): boolean {
+  const outputs = objectOf(fields.get("outputs"), 2);
+  if (outputs === null) return false;
+  const value = outputs.get("storesFiles");
+  if (value === null || value.kind != JSONValueKind.BOOL) return false;
+  return value.toBool();
 }
 
 /** An object with so many keys, or null. */

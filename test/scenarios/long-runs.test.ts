@@ -11,7 +11,7 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { localRun } from "../../sdk/src/dispute/recompute.ts";
 import { RunJobs } from "../../sdk/src/requester/segments/jobs.ts";
 import { deriveRunKey } from "../../sdk/src/requester/segments/key.ts";
-import { describeLinks, encodeLinks, verifyLinks } from "../../sdk/src/requester/segments/links.ts";
+import { encodeLinks, verifyLinks } from "../../sdk/src/requester/segments/links.ts";
 import { storageError } from "../../sdk/src/storage/errors.ts";
 import {
   BUDGET,
@@ -236,7 +236,7 @@ describeScenarios("long runs", con("1000"), (stage) => {
         encodeLinks([link ?? { jobId: job.id, leaves, position: 0, parts: toHex(checkpointParts(named)) }]),
       );
       const inputs = { cid: index.cid, size: index.size };
-      const manifest = { ...(await job.manifest()), description: describeLinks(job.id, links.cid), inputs };
+      const manifest = { ...(await job.manifest()), continues: { run: job.id, links: links.cid }, inputs };
       const { hint, digest } = await publishJobManifest(manifest, storage);
       const spec = { ...job.spec, requester: run.account, tasksRoot, manifestDigest: digest };
       return { id: "0x01", spec, hint, manifest: async () => manifest };

@@ -89,7 +89,7 @@ describe("a worker in a pool, with containers", function () {
   /** Posts a job of one batch with a task for each shell script. */
   async function post(scripts: readonly string[], resources = {}, changes = {}): Promise<JobId> {
     const program = encodeContainerProgram({
-      ...{ kind: "conun/container", version: 1, ...image, command: ["/bin/sh"], environment: {} },
+      ...{ ...image, command: ["/bin/sh"], environment: {} },
       ...{ threads: 1, processes: 64, diskBytes: 16 * MIB, gpus: 0, gpuMemoryBytes: 0, ...resources },
     });
     const { jobId } = await stage.post({
@@ -255,9 +255,9 @@ describe("a worker in a pool, with containers", function () {
     try {
       await worker.stop();
       await start({ gpus: ["all"], cdi_dirs: [folder] });
-      const tooNew = await post(["true"], { gpus: 1, environment: { CONUN_CUDA: "13.0" } });
+      const tooNew = await post(["true"], { gpus: 1, gpuToolkit: { name: "cuda", version: "13.0" } });
       expect(await refused(tooNew, "resources-lacking")).to.include("NVIDIA driver 550 (CUDA 13 needs 580)");
-      const jobId = await post(["ls /dev/dummygpu"], { gpus: 1, environment: { CONUN_CUDA: "12.8" } });
+      const jobId = await post(["ls /dev/dummygpu"], { gpus: 1, gpuToolkit: { name: "cuda", version: "12.8" } });
       expect(await refused(jobId, "resources-lacking")).to.equal(
         "nvidia.com/gpu=0 is in use by another program, nvidia.com/gpu=1 does not work",
       );
@@ -289,9 +289,9 @@ describe("a worker in a pool, with containers", function () {
     }
     await worker.stop();
     await start({ gpus, cdi_dirs: [folder] });
-    const cuda = await post(["true"], { gpus: 1, environment: { CONUN_CUDA: "13.0" } });
+    const cuda = await post(["true"], { gpus: 1, gpuToolkit: { name: "cuda", version: "13.0" } });
     expect(await refused(cuda, "resources-lacking")).to.include("no NVIDIA GPU");
-    const rocm = await post(["echo /dev/dummy*"], { gpus: 1, environment: { CONUN_ROCM: "6.4" } });
+    const rocm = await post(["echo /dev/dummy*"], { gpus: 1, gpuToolkit: { name: "rocm", version: "6.4" } });
     expect(await results(rocm)).to.deep.equal([{ kind: "halted", text: "/dev/dummy-amd\n" }]);
     await until("its new profile", async () => (await profile()).containers?.gpus.length === 2);
     expect((await profile()).containers.gpus.map(({ maker }) => maker)).to.deep.equal(["AMD", "Intel"]);

@@ -5,7 +5,6 @@ import { HostFailure } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { pino } from "pino";
-import { describeLinks } from "../../sdk/src/requester/segments/links.ts";
 import { writeRecord } from "../../sdk/src/requester/segments/record.ts";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
@@ -227,8 +226,8 @@ describe("an honest worker beside a forger", function () {
       stack.defer(() => client.close());
       async function postSegment(id: JobId, account) {
         await writeRecord({ client, id }, { account, maxUnconfirmed: 32, cancelled: false });
-        const description = describeLinks(id, "links");
-        return stage.post({ inputs: primesUpTo(1000), description, ...stage.provable({ challengeWindow: 600 }) });
+        const continues = { run: id, links: "links" };
+        return stage.post({ inputs: primesUpTo(1000), continues, ...stage.provable({ challengeWindow: 600 }) });
       }
       await hire(FORGER, forging());
       const watcher = await hireWatcher({ share: 0, requesters: [client.address] });

@@ -14,8 +14,6 @@ const program = await publishProgram(new Uint8Array(20_000).fill(1), storage);
 const { index, tasksRoot } = await publishInputs(tasks(), storage);
 const { hint, digest } = await publishJobManifest(
   {
-    kind: "conun/job",
-    version: 1,
     name: "a million tasks",
     description: "",
     program,

@@ -9,9 +9,10 @@ import { LAB_WORDS } from "./words.ts";
 
 export const dataText = (isPrivate: boolean): string => (isPrivate ? "private" : "readable by lab members");
 
-function limitsRow({ spec, unknown, stepsPerSecond }: PoolPlan): Row {
+function limitsRow(plan: PoolPlan): Row {
+  const { spec, unknown, stepsPerSecond } = plan;
   const seconds = unknown && stepsPerSecond ? Number(spec.limits.steps) / stepsPerSecond : undefined;
-  return ["limits", `${limitsText(spec)} per task${seconds === undefined ? "" : `, for at most ${duration(seconds)}`}`];
+  return ["limits", `${limitsText(plan)} per task${seconds === undefined ? "" : `, for at most ${duration(seconds)}`}`];
 }
 
 export function labPlan(plan: PoolPlan, names: Names): string {

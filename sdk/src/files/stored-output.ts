@@ -4,13 +4,10 @@ import { StorageError } from "../storage/errors.ts";
 import type { FileSource, StoredFile } from "./stored-file.ts";
 
 /**
- * The default output limit of a container job: 10 MiB and an odd remainder. Exactly this value tells a worker to store a larger
- * output as files. The market has no field for that, and a field of the program would shut out workers of earlier releases.
+ * How a result records a success whose output is a list of files, or has attachments. The contracts fix a result's fields, and its
+ * kind can only be halted or trapped. A trap number that no runtime uses is therefore the only mark that no task can produce.
  */
-export const OPEN_OUTPUT_LIMIT: number = 10 * 2 ** 20 + 1519;
-
-/** The trap number of a success whose output is a list of files, or has attachments. Readers that do not know it see a failure, not wrong data. */
-export const STORED_OUTPUT_CODE = 253;
+export const STORED_SUCCESS = { kind: "trapped", code: 253 } as const;
 
 /** The name of that trap if the files cannot be had. */
 export const UNDELIVERED = "undelivered";
@@ -19,7 +16,7 @@ export const UNDELIVERED = "undelivered";
 export const MAX_LOADED_BYTES: number = 256 * 2 ** 20;
 
 export const hasStoredOutput = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
-  kind === "trapped" && code === STORED_OUTPUT_CODE;
+  kind === STORED_SUCCESS.kind && code === STORED_SUCCESS.code;
 
 /** Files that a container task has left in one of its folders. */
 export interface StoredFolder {
@@ -50,7 +47,7 @@ export function undelivered<Result extends { readonly stored?: StoredOutput }>(
   { stored: _, ...result }: Result,
   reason = "Its output files are not in storage: they have expired or were freed, or its worker never stored them.",
 ): Omit<Result, "stored"> {
-  return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, trap: UNDELIVERED, reason };
+  return { ...result, ...STORED_SUCCESS, trap: UNDELIVERED, reason };
 }
 
 /** The comparison functions that read `stored` themselves. */

@@ -14,7 +14,6 @@ export type { StoredFile } from "../files/stored-file.ts";
 export {
   hasStoredOutput,
   isLost,
-  OPEN_OUTPUT_LIMIT,
   type StoredFolder,
   type StoredOutput,
   streamingComparers,

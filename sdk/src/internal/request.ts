@@ -26,7 +26,7 @@ export {
 export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, COMPUTE, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
 export { commandName, defaultJobName } from "../requester/submit/job-name.ts";
-export { checksFor, confidenceOf, isLocalConfidence, requireConfidence } from "../requester/verify/confidence.ts";
+export { checksFor, isLocalConfidence, requireConfidence } from "../requester/verify/confidence.ts";
 
 /** Loaded on demand, because it needs the planner. */
 export const getTypicalBatch: typeof get = async (...asked) =>
@@ -35,3 +35,5 @@ export { mayBuyChecks } from "../requester/children/check-buyer.ts";
 export { plannedConfidence } from "../requester/plan/audits.ts";
 export { extraAuditShare } from "../requester/plan/judge.ts";
 export { idOf } from "../requester/posting/submit.ts";
+export { isIdOf, workIdOf } from "../runtimes/describe.ts";
+export { identifyingForm } from "../storage/codec/earlier-versions.ts";

@@ -19,7 +19,6 @@ export { checkJsonSize, listOf } from "../storage/codec/json.ts";
 export {
   decodeInputsIndex,
   decodeJobManifest,
-  MANIFEST_VERSION,
   MAX_INDEX_BYTES,
   MAX_MANIFEST_BYTES,
   manifestObjects,

@@ -3,11 +3,12 @@
 import * as z from "zod/mini";
 import type { JobSpec } from "../protocol/market.ts";
 import { channelOf, type SealedTask } from "../requester/track/stream-link.ts";
+import type { JobAnnotations } from "../storage/codec/annotations.ts";
 
 export const CHANNEL_LIMITS = {
   /** Characters of the inputs or the results in one message, in base64. A larger one goes through storage. */
   payload: 1_000_000,
-  /** Tasks of one seal, whose list must fit into a job's description. */
+  /** Tasks of one seal, whose list must fit into a job's manifest. */
   sealTasks: 400,
   /** Tasks of a channel that are not sealed yet. */
   unsealed: 1_600,
@@ -79,18 +80,13 @@ export const channelReportSchema: z.ZodMiniType<ChannelReport> = z.object({
 });
 
 const HOLDER_LENGTH = 12;
-const SEAL = /^Sealed tasks:( 0x[0-9a-f]{10}=\d{1,10})+$/;
 
-/** The description of a seal. */
-export const describeSeal = (tasks: readonly SealedTask[]): string =>
-  ["Sealed tasks:", ...tasks.map(({ holder, task }) => `${holder.slice(0, HOLDER_LENGTH)}=${task}`)].join(" ");
+/** The field `seal` of a job that seals these tasks. */
+export const encodeSeal = (tasks: readonly SealedTask[]): JobAnnotations["seal"] =>
+  tasks.map(({ holder, task }) => [holder.slice(0, HOLDER_LENGTH), task]);
 
 /** By their index in the job; undefined for a job that is no seal. */
-export function sealedTasksIn(spec: JobSpec, description: string): SealedTask[] | undefined {
-  if (!SEAL.test(description) || channelOf(spec) === undefined) return undefined;
-  const tasks = Array.from(description.matchAll(/(\w+)=(\d+)/g), ([, holder = "", task]) => ({
-    holder,
-    task: Number(task),
-  }));
-  return BigInt(tasks.length) === spec.taskCount ? tasks : undefined;
+export function sealedTasksIn(spec: JobSpec, { seal }: JobAnnotations): SealedTask[] | undefined {
+  if (seal === undefined || channelOf(spec) === undefined || BigInt(seal.length) !== spec.taskCount) return undefined;
+  return seal.map(([holder, task]) => ({ holder, task }));
 }

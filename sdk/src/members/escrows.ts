@@ -10,7 +10,6 @@ import { accountOf, listsContract } from "../pay/lists/chain.ts";
 import { type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 
 export { decodeHead } from "../pay/lists/format.ts";
-export { linksCidOf } from "../requester/segments/links.ts";
 
 const READS_AT_ONCE = 8;
 

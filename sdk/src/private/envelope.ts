@@ -7,6 +7,8 @@ import { failure } from "../errors/failure.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, ZERO_HASH } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
+import { annotationFields } from "../storage/codec/annotations.ts";
+import { upgradeEnvelope } from "../storage/codec/earlier-versions.ts";
 import type { AccountKey } from "./account-key.ts";
 import { paddedLength } from "./cipher.ts";
 
@@ -20,11 +22,12 @@ const secretsSchema = z.strictObject({
   name: z.string().check(z.maxLength(200)),
   description: z.string().check(z.maxLength(10_000)),
   mediaType: z.string().check(z.maxLength(200)),
+  ...annotationFields,
 });
 
 const envelopeSchema = z.strictObject({
   kind: z.literal("conun/envelope"),
-  version: z.literal(1),
+  version: z.literal(2),
   binding: word,
   secrets: secretsSchema,
 });
@@ -32,7 +35,7 @@ const envelopeSchema = z.strictObject({
 /** What only the readers of a private job know. */
 export type JobSecrets = z.infer<typeof secretsSchema>;
 
-export type JobLabels = Pick<JobSecrets, "name" | "description" | "mediaType">;
+export type JobLabels = Omit<JobSecrets, "key" | "program">;
 
 /** A job on a market. */
 export interface BoundJob {
@@ -69,7 +72,7 @@ export async function createEnvelope(
 ): Promise<string> {
   const parsed = secretsSchema.safeParse(secrets);
   if (!parsed.success) throw failure("ARGUMENT_INVALID", `Not a valid private job: ${z.prettifyError(parsed.error)}`);
-  const content = { kind: "conun/envelope", version: 1, binding: bindingOf(job), secrets: parsed.data };
+  const content = { kind: "conun/envelope", version: 2, binding: bindingOf(job), secrets: parsed.data };
   const json = new TextEncoder().encode(JSON.stringify(content));
   const padded = new Uint8Array(paddedLength(json.length)).fill(0x20);
   padded.set(json);
@@ -85,7 +88,9 @@ export async function openEnvelope(job: BoundJob, envelope: string, key: Account
       "A private job can be read by its requester, and by the workers that were in its pool when it was posted.";
     throw failure("JOB_PRIVATE", message, { hint });
   }
-  const { binding, secrets } = orInvalid(() => envelopeSchema.parse(JSON.parse(new TextDecoder().decode(content))));
+  const { binding, secrets } = orInvalid(() =>
+    envelopeSchema.parse(upgradeEnvelope(JSON.parse(new TextDecoder().decode(content)))),
+  );
   if (binding === bindingOf(job)) return secrets;
   throw failure(
     "ENVELOPE_INVALID",

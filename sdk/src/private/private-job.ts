@@ -55,8 +55,8 @@ export class PrivateJob {
 
   /** What the manifest of a public job would say. */
   get labels(): JobLabels {
-    const { name, description, mediaType } = this.#secrets;
-    return { name, description, mediaType };
+    const { key: _key, program: _program, ...labels } = this.#secrets;
+    return labels;
   }
 
   /** Bytes of the program before encryption. */

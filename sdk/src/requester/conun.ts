@@ -140,17 +140,17 @@ export class Conun {
     const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
-    const { prepareJob, saltOf, searchedInputs, withLink } = await onDemand();
+    const { prepareJob, saltOf, searchedInputs, linkedSalt } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
-    const linked = withLink(saltOf(requester, options.key), { ...options, checkpoints });
+    const salt = linkedSalt(saltOf(requester, options.key), options);
     return asOperation(options, () =>
       prepareJob(
         this.client,
         storage,
         loaded,
         searchedInputs(inputs, options),
-        linked.options,
-        linked.salt,
+        { ...options, checkpoints },
+        salt,
         requireKey,
       ),
     );

@@ -431,9 +431,9 @@ export class Job {
     this.#requireTask(task);
     const { signal } = options;
     const { loadHere, replayOf, THREAD_RUNTIME } = await import("./on-demand.ts");
-    const storages = { ...this.#data.inputStorages(), signal };
-    const load = (program: Uint8Array): Promise<Executable> =>
-      loadHere(this.#client, program, storages, THREAD_RUNTIME);
+    const { storesFiles } = (await this.manifest({ signal })).outputs;
+    const loading = { ...this.#data.inputStorages(), storesFiles, signal };
+    const load = (program: Uint8Array): Promise<Executable> => loadHere(this.#client, program, loading, THREAD_RUNTIME);
     return replayOf(this.#data.source(), this.id, task, load, signal);
   }
 

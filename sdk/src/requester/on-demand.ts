@@ -5,7 +5,7 @@
 
 export { fetchExcludedNodes, lab } from "../extensions/requester.ts";
 export { Reposts } from "./children/repost/reposts.ts";
-export { withLink } from "./children/retry-link.ts";
+export { linkedSalt } from "./children/retry-link.ts";
 export { stopWithChildren } from "./children/stop.ts";
 export { replayOf } from "./local/replay.ts";
 export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";

@@ -3,6 +3,7 @@ import type { ConunError } from "../errors/error.ts";
 import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import type { SecretOptions } from "../scripts/secrets.ts";
+import type { JobAnnotations } from "../storage/codec/annotations.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { JobSeed } from "../storage/publish/seeds.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
@@ -25,6 +26,8 @@ export interface LimitOptions {
   readonly memoryBytes?: number | undefined;
   /** Bytes of output; 10 MiB. For a container, the default is as much as its disk holds. */
   readonly outputBytes?: number | undefined;
+  /** @internal Whether a container's output above `outputBytes` is stored as files. By default it is, unless `outputBytes` is given. */
+  readonly storesFiles?: boolean | undefined;
   /**
    * Time on a machine of 200 million steps a second, after which tasks are cut off, here and at workers. If left out, a task
    * may take what the market allows, 2^40 steps; 300 where none could be measured.
@@ -98,6 +101,8 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   readonly trialMayFail?: boolean | undefined;
   /** @internal The task stream that the job belongs to. */
   readonly stream?: StreamLink | undefined;
+  /** @internal Further fields of the job's manifest, which are encrypted if the job is private. */
+  readonly annotations?: Pick<JobAnnotations, "seed" | "rerun" | "seal"> | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
   /**

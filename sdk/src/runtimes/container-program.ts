@@ -4,7 +4,7 @@ import { type ProgramId, toHex } from "@conun/vm";
 import { keccak, tag } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import { failure } from "../errors/failure.ts";
-import { makerNeededBy } from "./gpu-makers.ts";
+import { upgradeContainerProgram } from "../storage/codec/earlier-versions.ts";
 import { MOUNT_NAME } from "./mount-name.ts";
 import type { ProgramTraits } from "./runtime.ts";
 
@@ -16,6 +16,7 @@ export const MAX_CONTAINER_PROGRAM_BYTES = 262_144;
 export const MAX_LAYERS = 127;
 
 export const DEFAULT_DISK_BYTES: number = 2 ** 30;
+const TOOLKIT_MAKERS = { cuda: "NVIDIA", rocm: "AMD" } as const;
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
 
 /** The least and the most that a task can ask for. */
@@ -45,7 +46,7 @@ const blob = z.strictObject({
 
 const schema = z.strictObject({
   kind: z.literal("conun/container"),
-  version: z.literal([1, 2]),
+  version: z.literal(3),
   platform: z.enum(["linux/amd64", "linux/arm64"]),
   config: blob,
   layers: z.array(blob).check(z.maxLength(MAX_LAYERS)),
@@ -61,13 +62,14 @@ const schema = z.strictObject({
   inputBytes: z.optional(z.int().check(z.nonnegative())),
   /** The workers' folders that tasks read below /mnt. */
   mounts: z.optional(z.array(z.string().check(z.regex(MOUNT_NAME))).check(z.minLength(1), z.maxLength(64))),
+  /** What the image is built for, and so which GPUs suit it. A program without GPUs has it too, because its retry may ask for one. */
+  gpuToolkit: z.optional(z.strictObject({ name: z.enum(["cuda", "rocm"]), version: word.check(z.minLength(1)) })),
+  /** Set if the command continues in the tasks' arguments, so that no other command fits those tasks. */
+  hasPartialCommand: z.optional(z.literal(true)),
 });
 
 /** An OCI image by the digests of its parts, a command, and resources. Memory, time and output are limits of the job. */
-export type ContainerProgram = Omit<z.infer<typeof schema>, "version"> & {
-  /** Typed as in earlier releases, so that their callers compile. The value is 2 if an optional key is present. */
-  version: 1;
-};
+export type ContainerProgram = z.infer<typeof schema>;
 export type ImageBlob = z.infer<typeof blob>;
 
 /** Whether a program's bytes begin as those of a container program. */
@@ -78,14 +80,14 @@ export const isContainerProgram = (bytes: Uint8Array): boolean => PREFIX.every((
  *
  * @throws ConunError `PROGRAM_REFUSED`
  */
-export function encodeContainerProgram(program: ContainerProgram): Uint8Array {
-  const version = (program.inputBytes ?? program.mounts) === undefined ? 1 : 2;
-  const bytes = new TextEncoder().encode(JSON.stringify({ ...checked(program), version }));
+export function encodeContainerProgram(program: Omit<ContainerProgram, "kind" | "version">): Uint8Array {
+  const json = JSON.stringify(checked({ ...program, kind: "conun/container", version: 3 }));
+  const bytes = new TextEncoder().encode(json);
   checkSize(bytes);
   return bytes;
 }
 
-/** Reads bytes of untrusted origin. @throws ConunError `PROGRAM_REFUSED` */
+/** Reads bytes of untrusted origin. A program of an earlier version is converted. @throws ConunError `PROGRAM_REFUSED` */
 export function decodeContainerProgram(bytes: Uint8Array): ContainerProgram {
   checkSize(bytes);
   let value: unknown;
@@ -94,7 +96,7 @@ export function decodeContainerProgram(bytes: Uint8Array): ContainerProgram {
   } catch (cause) {
     throw failure("PROGRAM_REFUSED", "The container program is not JSON in UTF-8.", { cause });
   }
-  return checked(value);
+  return checked(upgradeContainerProgram(value));
 }
 
 /** The program id of an encoded container program. */
@@ -108,14 +110,14 @@ export function containerTraits({
   gpus,
   gpuMemoryBytes,
   platform,
-  environment,
+  gpuToolkit,
   diskBytes,
   inputBytes,
   mounts,
 }: ContainerProgram): ProgramTraits {
-  // Variables, because released readers refuse unknown fields.
-  const gpuMaker = gpus > 0 && makerNeededBy(environment);
-  const cuda = gpuMaker === "NVIDIA" && environment.CONUN_CUDA;
+  const toolkit = gpus > 0 ? gpuToolkit : undefined;
+  const gpuMaker = toolkit && TOOLKIT_MAKERS[toolkit.name];
+  const cuda = toolkit?.name === "cuda" && toolkit.version;
   const resources = { threads, gpus, gpuMemoryBytes, ...(gpuMaker && { gpuMaker }) };
   return {
     isDeterministic: false,
@@ -139,6 +141,6 @@ function checkSize({ length }: Uint8Array): void {
 
 function checked(value: unknown): ContainerProgram {
   const parsed = schema.safeParse(value);
-  if (parsed.success) return parsed.data as ContainerProgram;
+  if (parsed.success) return parsed.data;
   throw failure("PROGRAM_REFUSED", `Not a valid container program: ${z.prettifyError(parsed.error).slice(0, 500)}`);
 }

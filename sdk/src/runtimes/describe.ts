@@ -1,4 +1,5 @@
-import type { ProgramId } from "@conun/vm";
+import type { Hex, ProgramId } from "@conun/vm";
+import { identifyingForm } from "../storage/codec/earlier-versions.ts";
 import {
   containerProgramId,
   containerTraits,
@@ -38,3 +39,18 @@ export function describeProgram(bytes: Uint8Array): ProgramDescription {
     id: containerProgramId(bytes),
   };
 }
+
+interface Identified {
+  readonly id: ProgramId;
+  readonly bytes: Uint8Array;
+}
+
+/** What stands for a program in keys and records. Unlike its id, it does not depend on the version of a container program's format. */
+export function workIdOf({ id, bytes }: Identified): ProgramId {
+  if (!isContainerProgram(bytes)) return id;
+  return containerProgramId(new TextEncoder().encode(JSON.stringify(identifyingForm(decodeContainerProgram(bytes)))));
+}
+
+/** Whether a job's program id is that of this program, in any version of its format. */
+export const isIdOf = (program: Identified, programId: Hex): boolean =>
+  programId === program.id || programId === workIdOf(program);

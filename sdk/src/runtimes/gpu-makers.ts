@@ -19,10 +19,6 @@ export const makerOfOffered = (
   { nvidia }: Pick<ContainerCapacity, "nvidia">,
 ): string | undefined => maker ?? makerOfModel(model) ?? (nvidia && "NVIDIA");
 
-/** The maker whose cards a program needs, by its variables. */
-export const makerNeededBy = ({ CONUN_CUDA, CONUN_ROCM }: Readonly<Record<string, string>>): string | undefined =>
-  CONUN_ROCM ? "AMD" : CONUN_CUDA ? "NVIDIA" : undefined;
-
 /** A card of an unknown maker may suit every program, and every card may suit a program that names no maker. */
 export const suits = (maker: string | undefined, needed: string | undefined): boolean =>
   maker === undefined || needed === undefined || maker === needed;

@@ -66,6 +66,8 @@ export type Executed = TaskResult & { readonly seconds?: number; readonly peakMe
 export interface Executable extends Disposable {
   readonly id: ProgramId;
   readonly traits: ProgramTraits;
+  /** @internal Whether it was loaded with `storesFiles`. */
+  readonly storesFiles?: boolean | undefined;
   /** @throws HostFailure if this machine cannot finish the task, which is no result; the signal's reason. */
   run(task: Execution): Promise<Executed>;
 }
@@ -76,6 +78,8 @@ export interface LoadOptions {
   readonly providers?: readonly string[] | undefined;
   /** Whose tasks it runs. Loads of one program for one requester may share containers; without it, no loads do. */
   readonly requester?: string | undefined;
+  /** `outputs.storesFiles` of the job's manifest. Without it, an output above the output limit fails its task. */
+  readonly storesFiles?: boolean | undefined;
   /** On its requester's machine, the job with which large outputs are stored. */
   readonly job?: { readonly jobId: JobId; readonly hint: string; readonly until: number } | undefined;
   /** Gets a verified block of the image's blob `file` from a cache or a peer, or else with `fetch`. */

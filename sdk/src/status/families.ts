@@ -6,7 +6,7 @@ import { isPrivate } from "../private/spec.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { TRIAL_BLOCKS } from "../requester/children/keys.ts";
-import { idPrefixOf, retriedByDescription, retriedBySalt } from "../requester/children/retry-link.ts";
+import { idPrefixOf, retriedBySalt } from "../requester/children/retry-link.ts";
 import { JobTree, type Link, TASK_ROLES, type TreeJob } from "../requester/children/tree.ts";
 import { type CheckRecord, decodeRecord } from "../requester/pools/record.ts";
 import { readRecord } from "../requester/segments/record.ts";
@@ -26,7 +26,6 @@ const UNSEEN_CHECKS = 64;
 const MAX_DESCRIBED = 32;
 const MAX_NAME = 80;
 const NAMED_OF_STREAM = 16;
-const LATER_SEGMENTS = /^Continues the long run (0x[0-9a-f]{64})\./;
 
 type NamedJob = Pick<TreeJob, "jobId" | "spec" | "hint">;
 type IsOneUser = (account: Address, other: Address) => boolean;
@@ -98,9 +97,9 @@ export class Families {
 
   /** What a public check, backup or redo says of itself. */
   async recordOf(job: TreeJob): Promise<CheckRecord | undefined> {
-    const { description = "" } = (await this.#manifestOf(job)) ?? {};
+    const manifest = (await this.#manifestOf(job)) ?? {};
     try {
-      return this.tree.linkOf(job)?.role === "check" ? decodeRecord(job.jobId, description) : undefined;
+      return this.tree.linkOf(job)?.role === "check" ? decodeRecord(job.jobId, manifest) : undefined;
     } catch {
       return undefined;
     }
@@ -110,14 +109,14 @@ export class Families {
     const { tree } = this;
     tree.add([job]);
     if (tree.linkOf(job) === undefined) await this.#loadRetried(job, signal);
-    if (tree.linkOf(job) === undefined) await this.#attachByDescription(job, signal);
+    if (tree.linkOf(job) === undefined) await this.#attachByManifest(job, signal);
     return tree.linkOf(job);
   }
 
   async #roleOf(job: TreeJob, link: Link | undefined): Promise<JobRole | undefined> {
     if (link === undefined) {
       // A trial is posted before its parent.
-      return (await this.#manifestOf(job))?.description.startsWith('{"purpose":"trial"') ? "trial" : undefined;
+      return (await this.#manifestOf(job))?.rerun?.purpose === "trial" ? "trial" : undefined;
     }
     if (link.role === "stream") return undefined;
     if (link.role === "check" && (await this.#isBackup(job, link.parent))) return "backup";
@@ -127,8 +126,8 @@ export class Families {
   async #isBackup(job: TreeJob, parent: TreeJob): Promise<boolean> {
     const manifest = await this.#manifestOf(job);
     if (manifest === undefined) return false;
-    if (!isPrivate(job.spec)) return manifest.description.includes('"purpose":"backup"');
-    // Its description is encrypted, but a check excludes the member whose results it checks.
+    if (!isPrivate(job.spec)) return manifest.rerun?.purpose === "backup";
+    // Its purpose is encrypted, but a check excludes the member whose results it checks.
     const inherited = (await this.#manifestOf(parent))?.exclude ?? [];
     return (manifest.exclude ?? []).every((owner) => inherited.includes(owner));
   }
@@ -144,11 +143,11 @@ export class Families {
     if (parent !== undefined) this.tree.attach({ job, parent, role: "retry" });
   }
 
-  /** Anybody can write a description, so it only says where to look. */
-  async #attachByDescription(job: TreeJob, signal: AbortSignal | undefined): Promise<void> {
-    const { description = "" } = (await this.#manifestOf(job)) ?? {};
-    const run = LATER_SEGMENTS.exec(description)?.[1] as JobId | undefined;
-    const id = run ?? retriedByDescription(description);
+  /** Anybody can write a manifest, so it only says where to look. */
+  async #attachByManifest(job: TreeJob, signal: AbortSignal | undefined): Promise<void> {
+    const { continues, retryOf } = (await this.#manifestOf(job)) ?? {};
+    const run = continues?.run as JobId | undefined;
+    const id = run ?? (retryOf as JobId | undefined);
     const parent = id && (await this.load(id, signal));
     if (parent === undefined) return;
     const account = run

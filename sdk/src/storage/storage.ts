@@ -55,8 +55,6 @@ export interface Pin extends Stored {
 }
 
 export interface ServiceLimits {
-  /** The latest version of the job manifest that the service reads. */
-  readonly manifestVersion: number;
   readonly quotaBytes: number;
 }
 

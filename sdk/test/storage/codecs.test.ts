@@ -2,6 +2,7 @@ import { inputRegion, resultTree, toHex } from "@conun/vm";
 import { keccak, RESULT_KINDS, type ResultKind } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
+import { PRIVATE_PROGRAM_PREFIX } from "../../src/private/spec.ts";
 import { decodeInputsChunk, encodeInputsChunk } from "../../src/storage/codec/inputs-chunk.ts";
 import {
   decodeInputsIndex,
@@ -164,7 +165,7 @@ describe("storage: bundles of outputs", () => {
 describe("storage: manifests", () => {
   const manifest: JobManifest = {
     kind: "conun/job",
-    version: 1,
+    version: 3,
     name: "ray tracer",
     description: "",
     program: { cid: CID, size: 12345 },
@@ -197,8 +198,8 @@ describe("storage: manifests", () => {
     expect(decodeInputsIndex(encodeInputsIndex(index))).to.deep.equal(index);
   });
 
-  it("have version 2 only if they list blobs or excluded owners, or have an envelope", () => {
-    expect(jobManifest({ ...manifest, blobs: [], exclude: [], envelope: undefined })).to.deep.equal(manifest);
+  it("leave out empty lists, and check the optional keys", () => {
+    expect(jobManifest({ ...manifest, blobs: [], exclude: [] })).to.deep.equal(manifest);
     const object = { cid: CID, size: 7 };
     for (const added of [
       { blobs: [object] },
@@ -206,17 +207,48 @@ describe("storage: manifests", () => {
       { envelope: "AA==" },
       { envelope: object },
     ]) {
-      const bytes = encodeJobManifest(jobManifest({ ...manifest, ...added }));
-      expect(bytes).to.deep.equal(text({ ...manifest, version: 2, ...added }));
+      const bytes = encodeJobManifest({ ...manifest, ...added });
+      expect(bytes).to.deep.equal(text({ ...manifest, ...added }));
       expect(decodeJobManifest(bytes)).to.deep.include(added);
-      corrupt(() => decodeJobManifest(text({ ...manifest, ...added })));
+      expect(decodeJobManifest(text({ ...manifest, version: 2, ...added }))).to.deep.equal({ ...manifest, ...added });
+      corrupt(() => decodeJobManifest(text({ ...manifest, version: 1, ...added })));
     }
-    for (const added of [{ blobs: [{ cid: "bafy", size: 1 }] }, { exclude: ["me"] }, { envelope: "not base64" }]) {
-      corrupt(() => decodeJobManifest(text({ ...manifest, version: 2, ...added })));
+    const wrong = [
+      { blobs: [{ cid: "bafy", size: 1 }] },
+      { exclude: ["me"] },
+      { envelope: "not base64" },
+      { confidence: 1 },
+    ];
+    for (const added of wrong) corrupt(() => decodeJobManifest(text({ ...manifest, ...added })));
+    expect(() => encodeJobManifest({ ...manifest, envelope: "A".repeat(65_536) })).to.throw("the limit is");
+  });
+
+  it("get typed fields from the description of an earlier version, and from no other", () => {
+    const job = `0x${"12".repeat(32)}`;
+    const rerun = { purpose: "redo", tasks: [[7, 2]], tolerance: "custom", liars: [`0x${"Ab".repeat(20)}`] };
+    for (const [description, fields] of [
+      ["Random seed: 7\nSpot checks: confidence 0.9", { seed: "7", confidence: 0.9 }],
+      [`Retry of ${job}\nSpot checks: confidence 0.99`, { retryOf: job, confidence: 0.99 }],
+      ["Sealed tasks: 0x0123456789=5", { seal: [["0x0123456789", 5]] }],
+      [`Continues the long run ${job}. Links: ${CID}`, { continues: { run: job, links: CID } }],
+      [JSON.stringify(rerun), { rerun }],
+      ["Spot checks: confidence 0.9999999999", {}],
+      ["Retry of yesterday", {}],
+      ['{"purpose":"fun"}', {}],
+    ] as const) {
+      const described = { ...manifest, description };
+      expect(decodeJobManifest(text({ ...described, version: 1 }))).to.deep.equal({ ...described, ...fields });
+      expect(decodeJobManifest(encodeJobManifest(described))).to.deep.equal(described);
     }
-    expect(() => encodeJobManifest(jobManifest({ ...manifest, envelope: "A".repeat(65_536) }))).to.throw(
-      "the limit is",
-    );
+    corrupt(() => decodeJobManifest(text({ ...manifest, version: 1, confidence: 0.9 })));
+  });
+
+  it("store outputs as files by the output limit only in an earlier version", () => {
+    const storesFiles = (version: number, outputBytes: bigint, programId = "0x01") =>
+      decodeJobManifest(text({ ...manifest, version }), { programId, limits: { outputBytes } }).outputs.storesFiles;
+    expect(storesFiles(1, 10_487_279n)).to.equal(true);
+    expect(storesFiles(1, 10_487_331n, PRIVATE_PROGRAM_PREFIX)).to.equal(true);
+    expect([storesFiles(1, 10_485_760n), storesFiles(3, 10_487_279n)]).to.deep.equal([undefined, undefined]);
   });
 
   it("are refused with unknown, missing or wrong keys", () => {

@@ -281,7 +281,7 @@ describe("storage: inputs of a job", () => {
 describe("storage: programs, manifests, outputs", () => {
   const manifest = async (): Promise<JobManifest> => ({
     kind: "conun/job",
-    version: 1,
+    version: 3,
     name: "test",
     description: "",
     program: await publishProgram(noise(1000, 1), storage),

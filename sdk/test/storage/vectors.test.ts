@@ -27,6 +27,7 @@ interface Refused {
 
 interface Vectors {
   readonly jobManifests: readonly { manifest: JobManifest; bytes: Hex; digest: Hex; cid: string }[];
+  readonly earlierJobManifests: readonly { bytes: Hex; converted: JobManifest }[];
   readonly jobManifestsRefused: readonly Refused[];
   readonly inputs: readonly {
     readonly tasksRoot: Hex;
@@ -98,6 +99,8 @@ describe("storage: committed vectors", () => {
       expect(toHex(encodeJobManifest(unordered)), "whatever the order of its keys").to.equal(bytes);
       expect([manifestDigest(raw), await cidOf(raw)]).to.deep.equal([digest, cid]);
     }
+    for (const { bytes, converted } of vectors.earlierJobManifests)
+      expect(decodeJobManifest(toBytes(bytes))).to.deep.equal(converted);
     refuses(decodeJobManifest, vectors.jobManifestsRefused);
   });
 

@@ -65,8 +65,6 @@ export async function containerBench() {
     const all = [...baseLayers, ...(await Promise.all(layers.map(store)))];
     const ids = all.map(({ digest }) => digest);
     return {
-      kind: "conun/container",
-      version: 1,
       platform: hostPlatform(),
       config: await store(imageConfig(ids, { ...config, Env: [...Env, ...(config.Env ?? [])] })),
       layers: all,
@@ -85,7 +83,8 @@ export async function containerBench() {
     folder,
     storage,
     program,
-    load: async (runtime, settings) => runtime.load(encodeContainerProgram(await program(settings)), { storage }),
+    load: async (runtime, settings, options) =>
+      runtime.load(encodeContainerProgram(await program(settings)), { storage, ...options }),
     async open(name, options) {
       mkdirSync(join(folder, name), { recursive: true });
       runtimes.push(await ContainerRuntime.open({ directory: join(folder, name), ...options }));

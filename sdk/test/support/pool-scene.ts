@@ -63,7 +63,7 @@ export function poolScene(storage = {}) {
     const trial = await conun.map(program, ["33"], {
       pool,
       key: trialKey(saltOf(conun.address, key), 0),
-      description: encodeRecord({ purpose: "trial", tasks: [32] }),
+      annotations: { rerun: encodeRecord({ purpose: "trial", tasks: [32] }) },
     });
     await trial.wait({ until: ({ revealed, settled }) => revealed + settled > 0 });
     await trial.leave();
@@ -89,7 +89,7 @@ export function poolScene(storage = {}) {
   }
 
   function purposes() {
-    return scene.lab.jobs.map(({ description }) => (description === "" ? "job" : JSON.parse(description).purpose));
+    return scene.lab.jobs.map(({ rerun }) => rerun?.purpose ?? "job");
   }
 
   return scene;

@@ -30,7 +30,7 @@ export async function containerProgram(bench: Bench, resources = {}, key?: strin
   const { cid, size } = await publishProgram(new TextEncoder().encode("{}"), bench.storage.storage);
   const config = { mediaType: "config", digest: `sha256:${"0".repeat(64)}`, size, stored: { cid, size }, key };
   const bytes = encodeContainerProgram({
-    ...{ kind: "conun/container", version: 1, platform: "linux/amd64", config, layers: [], command: ["run"] },
+    ...{ platform: "linux/amd64", config, layers: [], command: ["run"] },
     ...{ environment: {}, threads: 1, processes: 64, diskBytes: 2 ** 20, gpus: 0, gpuMemoryBytes: 0, ...resources },
   });
   return { bytes, name: "run" };
@@ -127,7 +127,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     const count = Math.ceil(Number(job.spec.taskCount) / job.spec.batchSize);
     const worstCase = await getWorstCase(conun.client, { spec: job.spec, batch: 0n });
     const isTight = job.spec.budget < BigInt(count) * worstCase;
-    if (takers.some(({ pauseMs }) => pauseMs) && !seen.description) {
+    if (takers.some(({ pauseMs }) => pauseMs) && !seen.rerun) {
       for (let batch = 0; batch < count && !stopped.signal.aborted; batch++) {
         const member = takers[batch % takers.length];
         await answer(member, seen, [BigInt(batch)], inputs);

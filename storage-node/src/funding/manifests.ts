@@ -22,7 +22,7 @@ export async function* referencesOf(
 ): AsyncGenerator<Reference> {
   const { kind, manifest: root, escrow, paid } = sponsor;
   if (root === null || escrow + paid === 0) return;
-  const { decodeHead, linksCidOf } = await loadEscrows();
+  const { decodeHead } = await loadEscrows();
   const read = (cid: string, maxBytes: number) => storage.get(cid, { maxBytes, timeout: READ_MS, signal });
   yield { part: "", cid: root };
   if (kind !== "job") {
@@ -32,8 +32,7 @@ export async function* referencesOf(
   }
   const manifest = decodeJobManifest(await read(root, MAX_MANIFEST_BYTES));
   yield* manifestObjects(manifest).map((cid) => ({ part: "", cid }));
-  const links = linksCidOf(manifest.description);
-  if (links !== undefined) yield { part: "", cid: links };
+  if (manifest.continues !== undefined) yield { part: "", cid: manifest.continues.links };
   const index = await read(manifest.inputs.cid, Math.min(MAX_INDEX_BYTES, ENTRY_BYTES * maxObjectsOf(sponsor)));
   yield* decodeInputsIndex(index).chunks.map(({ cid }, chunk) => ({ part: `i${chunk}`, cid }));
 }

@@ -34,6 +34,12 @@ const CONTENTS: readonly string[] = [
     { envelope: file },
     { blobs: file },
   ].flatMap((added) => [1, 2, 3].map((version) => changed({ version, ...added }))),
+  ...[
+    { confidence: 0.9, seal: [["0x0123456789", 7]] },
+    { outputs: { mediaType: "", storesFiles: true } },
+    { outputs: { mediaType: "", storesFiles: false } },
+    { more: 1 },
+  ].flatMap((added) => [1, 3, 4].map((version) => changed({ version, ...added }))),
   changed({ version: 2, blobs: [file], more: 1 }),
   changed({ inputs: { ...file, cid: "c".repeat(1000) } }),
   ...["[]", "null", "{", ""],

@@ -58,12 +58,17 @@ function inputs(taskCount: number, chunkTasks: number) {
 function manifest(name: string, description: string, mediaType: string) {
   const program = stored(noise(6000, 300));
   const index = stored(noise(6001, 200));
-  return { kind: "conun/job", version: 1, name, description, program, inputs: index, outputs: { mediaType } };
+  return { kind: "conun/job", version: 3, name, description, program, inputs: index, outputs: { mediaType } };
 }
 
 function jobManifest(value: Json) {
   const bytes = json(value);
   return { manifest: value, bytes: hex(bytes), digest: hex(ref.hash(bytes)), cid: cidOf(bytes) };
+}
+
+function earlierJobManifest(description: string, fields: object) {
+  const value = manifest("ray tracer", description, "image/png");
+  return { bytes: hex(json({ ...value, version: 1 })), converted: { ...value, ...fields } };
 }
 
 interface Result {
@@ -136,8 +141,9 @@ function refusedManifests(): Refused {
   const { outputs: _, ...withoutOutputs } = value;
   return refusals({
     "another kind": swap(good, "conun/job", "conun/inputs"),
-    "another version": swap(good, '"version":1', '"version":2'),
-    "a version that is text": swap(good, '"version":1', '"version":"1"'),
+    "another version": swap(good, '"version":3', '"version":4'),
+    "a version that is text": swap(good, '"version":3', '"version":"3"'),
+    "a key of a later version": json({ ...value, version: 1, confidence: 0.99 }),
     "an unknown key": swap(good, '"name"', '"title":"","name"'),
     "an unknown key within": swap(good, '"mediaType"', '"encoding":"gzip","mediaType"'),
     "a missing key": json(withoutOutputs),
@@ -216,6 +222,16 @@ export function storageVectors() {
       jobManifest(manifest("", "", "application/octet-stream")),
       jobManifest(manifest("ray tracer", "One picture in 100 tiles.", "image/x-portable-pixmap")),
       jobManifest(manifest('Käse "ü€𝄞" \\ \u0001', "two\nlines", "text/plain; charset=utf-8")),
+      jobManifest({
+        ...manifest("checked", "", ""),
+        outputs: { mediaType: "text/plain", storesFiles: true },
+        confidence: 0.99,
+        seal: [["0x0123456789", 7]],
+      }),
+    ],
+    earlierJobManifests: [
+      earlierJobManifest("One picture in 100 tiles.", {}),
+      earlierJobManifest("Random seed: 7\nSpot checks: confidence 0.99", { confidence: 0.99, seed: "7" }),
     ],
     jobManifestsRefused: refusedManifests(),
     inputs: [inputs(1, 1), inputs(1, 8), inputs(3, 4), inputs(8, 4), inputs(9, 4), inputs(5, 1)],

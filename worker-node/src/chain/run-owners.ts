@@ -5,9 +5,6 @@ import type { Config } from "../config/schema.ts";
 import type { StorageClients } from "../runtime/storage.ts";
 import type { JobView } from "../strategy/view.ts";
 
-/** A later job of a long run names the run's first job in its description. */
-const JOB_ID = /0x[0-9a-f]{64}/;
-
 interface Sources {
   readonly client: Client;
   readonly config: Pick<Config, "accept" | "refuse" | "watch">;
@@ -23,9 +20,9 @@ export async function runOwnerOf(
 ): Promise<string | null> {
   const { providers } = parseManifestUri(hint);
   const options = { providers, timeout: timeoutMs, signal };
-  const { description } = await fetchJobManifest(hint, spec.manifestDigest, storages.reader(providers), options);
-  // Anybody can write a description, so it only says which record to read.
-  const id = JOB_ID.exec(description)?.[0] as JobId | undefined;
+  const { continues } = await fetchJobManifest(hint, spec.manifestDigest, storages.reader(providers), options);
+  // Anybody can write a manifest, so it only says which record to read.
+  const id = continues?.run as JobId | undefined;
   if (id === undefined) return null;
   const named = [config.refuse, config.accept, config.watch].flatMap(({ requesters }) => requesters as Address[]);
   for (const requester of new Set(named)) {

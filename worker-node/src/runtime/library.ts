@@ -129,7 +129,7 @@ export class JobLibrary {
     const lasting = { providers, timeout };
     const options = { ...lasting, signal };
     const manifest = await attempt("manifest-unavailable", signal, () =>
-      fetchJobManifest(hint, spec.manifestDigest, storage, options),
+      fetchJobManifest(hint, spec, storage, options),
     );
     const privateJob = isPrivate(spec) ? await this.#openEnvelope(spec, manifest) : undefined;
     const { size } = manifest.program;
@@ -216,7 +216,7 @@ export class JobLibrary {
   async #load(
     job: MaterialJob,
     program: Uint8Array,
-    { providers }: Parts,
+    { manifest, providers }: Parts,
     signal: AbortSignal,
     onImageMissing: MaterialOptions["onImageMissing"],
   ): Promise<Executable> {
@@ -231,8 +231,9 @@ export class JobLibrary {
     };
     const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
+    const { storesFiles } = manifest.outputs;
     const load = (getImageBlock?: WorkerLoadOptions["getImageBlock"]): Promise<Executable> =>
-      runtime.load(program, { ...options, requester: job.spec.requester, getImageBlock, onImageMissing });
+      runtime.load(program, { ...options, requester: job.spec.requester, storesFiles, getImageBlock, onImageMissing });
     if (sharing === undefined || !isContainerProgram(program)) return await load();
     const layers = decodeContainerProgram(program).layers.map(({ stored }) => stored);
     return await sharing.loadImage(layers, providers, signal, load);

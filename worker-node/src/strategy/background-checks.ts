@@ -1,4 +1,5 @@
 // Which checks run beside a full set of tasks: docs/reference/verification.md, "Checks in a trusted lab".
+import type { JobManifest } from "@conun/sdk/storage";
 import type { Capacity, Needs } from "./resources.ts";
 
 /**
@@ -7,17 +8,12 @@ import type { Capacity, Needs } from "./resources.ts";
  */
 export const backgroundThreadsOf = (cores: number): number => Math.floor(cores / 4);
 
-function isBackgroundCheck(description: string): boolean {
-  try {
-    const { purpose, background } = JSON.parse(description);
-    return purpose === "check" && background === true;
-  } catch {
-    return false;
-  }
-}
-
-/** A check that is too wide for the background runs like any task. @param description That of the job. */
-export function needsInTrustedLab(needs: Needs, description: string, { backgroundThreads = 0 }: Capacity): Needs {
-  const isBackground = needs.threads <= backgroundThreads && isBackgroundCheck(description);
+/** A check that is too wide for the background runs like any task. */
+export function needsInTrustedLab(
+  needs: Needs,
+  { rerun }: Pick<JobManifest, "rerun">,
+  { backgroundThreads = 0 }: Capacity,
+): Needs {
+  const isBackground = needs.threads <= backgroundThreads && rerun?.purpose === "check" && rerun.background === true;
   return isBackground ? { ...needs, backgroundThreads: needs.threads } : needs;
 }

@@ -50,7 +50,7 @@ export type JobOptions = Partial<JobSpec> & {
   readonly inputs: readonly TaskInput[];
   readonly program?: Uint8Array;
   readonly exclude?: readonly string[];
-  readonly description?: string;
+  readonly continues?: { readonly run: JobId; readonly links: string };
 };
 
 /** The program that counts primes up to the number on its standard input. */
@@ -170,7 +170,7 @@ export class Stage {
     inputs,
     program = PRIMES,
     exclude,
-    description = "",
+    continues,
     ...changes
   }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
     const { requester, storage } = this;
@@ -180,7 +180,8 @@ export class Stage {
       jobManifest({
         exclude: [...(exclude ?? [])],
         name: "test",
-        description,
+        description: "",
+        continues,
         program: stored,
         inputs: published.index,
         outputs: { mediaType: "text/plain" },

@@ -137,8 +137,8 @@ describe("computer", () => {
 
     describe("and background checks", () => {
       const small = needs({ memoryBytes: GIB / 2 });
-      const description = JSON.stringify({ purpose: "check", background: true });
-      const check = needsInTrustedLab(small, description, { backgroundThreads: 1 });
+      const manifest = { rerun: { purpose: "check", background: true } };
+      const check = needsInTrustedLab(small, manifest, { backgroundThreads: 1 });
 
       it("runs one beside a full set of containers, and gives it no task's thread", async () => {
         const { run, running, end } = machine();
@@ -164,8 +164,8 @@ describe("computer", () => {
 
       it("takes a wide check, and one that is waited for, as an ordinary task", () => {
         const [wide, capacity] = [needs({ threads: 2 }), { backgroundThreads: 1 }];
-        expect(needsInTrustedLab(wide, description, capacity)).to.equal(wide);
-        for (const other of ['{"purpose":"check"}', "null", ""]) {
+        expect(needsInTrustedLab(wide, manifest, capacity)).to.equal(wide);
+        for (const other of [{ rerun: { purpose: "check" } }, {}]) {
           expect(needsInTrustedLab(small, other, capacity)).to.equal(small);
         }
       });

@@ -25,7 +25,7 @@ import { specOf, word } from "../lib/samples.ts";
 const CID = "bafkreifzjut3te7nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e";
 const MANIFEST = {
   kind: "conun/job",
-  version: 1,
+  version: 3,
   name: "",
   description: "",
   outputs: { mediaType: "text/plain" },

@@ -1,6 +1,5 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import { seedIn } from "../../core/job-seed.ts";
 import { jobHandle } from "../../data/job-handle.ts";
 import { useQuery } from "../../data/query.ts";
 import { Copy } from "../../parts/copy.tsx";
@@ -17,10 +16,10 @@ function judgeOf({ isProvable, replicas }: JobView): string {
 export function Details({ job, isTrusted }: { readonly job: JobView; readonly isTrusted: boolean }): JSX.Element {
   const handle = useQuery(`spec ${job.id}`, async () => (await jobHandle(job.id, job.postedBlock)).spec.programId);
   const program = handle.known.value.data;
-  const described = useQuery(`description ${job.id}`, async (signal) => {
-    return (await (await jobHandle(job.id, job.postedBlock)).manifest({ signal })).description;
+  const manifest = useQuery(`manifest ${job.id}`, async (signal) => {
+    return (await jobHandle(job.id, job.postedBlock)).manifest({ signal });
   });
-  const seed = seedIn(described.known.value.data ?? "");
+  const seed = manifest.known.value.data?.seed;
   return (
     <details class="job-details">
       <summary>{t.details}</summary>

@@ -9,7 +9,6 @@ import type { TaskResult } from "@conun/vm";
 import { trapName } from "@conun/vm/internal";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
-import { describeSeed } from "../../core/job-seed.ts";
 import { moneyOf } from "../../core/money.ts";
 import type { Draft } from "../../core/new-draft.ts";
 import { failureOf } from "../../core/new-failure.ts";
@@ -170,7 +169,8 @@ async function store(
   const progress = (): void => tell({ news: "storing", bytes: Math.min(of, first + rest), of });
   const { spec, hint, notices } = await posting.prepare({
     name: draft.title || draft.program.name,
-    description: describeSeed(options.seed ?? "index"),
+    // The chain does not record a job's seed.
+    annotations: { seed: String(options.seed ?? "index") },
     mediaType,
     budget: draft.project === undefined ? estimate.spec.budget : 0n,
     price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown

@@ -14,6 +14,8 @@ export const JOB = "job id, or a prefix of it";
 export interface JobOptions extends JobRequest {
   /** The job whose tasks are posted again. */
   readonly like?: JobSpec;
+  /** Whether that job stores large outputs as files. */
+  readonly likeStoresFiles?: boolean | undefined;
   readonly allowFailures?: true;
   /** The task stream that the job belongs to. */
   readonly inStream?: EstimateOptions["stream"];
@@ -70,7 +72,9 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
   const own = toOptions({ ...options, tolerance: undefined, compareIgnore: undefined });
   const chosen = options.inStream === undefined ? own : { ...own, stream: options.inStream };
   // A retry may have another program, so its speed is measured anew.
-  return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: chosen.price };
+  return options.like === undefined
+    ? chosen
+    : { ...sameSettings(options.like, chosen, options.likeStoresFiles), price: chosen.price };
 }
 
 /** Who will check a job's results, if not its audits and this machine together. */

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Job } from "@conun/sdk";
 import type { TaskInput } from "@conun/sdk/internal";
-import { confidenceOf, featuresOf, sameName } from "@conun/sdk/internal/request";
+import { featuresOf } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
@@ -64,7 +64,9 @@ export async function retryCommand(
   const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
   const load =
     mended === undefined ? undefined : await jobProgram(context, mended, { ...options, out, join: record.table?.path });
-  const posting = { ...options, like: job.spec };
+  const { isDeterministic } = await job.traits(context);
+  const likeStoresFiles = !isDeterministic && (await job.manifest(context)).outputs.storesFiles;
+  const posting = { ...options, like: job.spec, likeStoresFiles };
 
   const post = async (tasks: readonly number[], writer: ResultWriter): Promise<Job | undefined> => {
     const indexes = tasks.flatMap((task) => writer.indexOf(task) ?? []);
@@ -78,8 +80,9 @@ export async function retryCommand(
     const program =
       (load && (await fitToTasks(context, conun, await load(conun), inputs.read, options)).program) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
-    const chosen = { ...posting, confidence: options.confidence ?? confidenceOf(await job.manifest({ signal })) };
-    const name = (await sameName(job, signal)) || undefined;
+    const manifest = await job.manifest({ signal });
+    const chosen = { ...posting, confidence: options.confidence ?? manifest.confidence };
+    const name = manifest.name || undefined;
     const order = { program, inputs, name, options: chosen, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;

@@ -14,6 +14,7 @@ import {
   isContainerProgram,
 } from "../../runtimes/container-program.ts";
 import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
+import { identifyingForm } from "../../storage/codec/earlier-versions.ts";
 import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
 import { TaskCheckpoint } from "./checkpoints/task-checkpoint.ts";
@@ -207,7 +208,7 @@ export class ContainerRuntime implements Runtime {
     const execute = async (task: Execution): Promise<Executed> => {
       let spec: TaskSpec;
       try {
-        spec = taskSpec(program, image, task, sent);
+        spec = taskSpec(program, image, task, { sent, storesFiles: options.storesFiles });
       } catch (error) {
         return unstartedResult((error as Error).message, task);
       }
@@ -241,7 +242,7 @@ export class ContainerRuntime implements Runtime {
       if (sharedWith === undefined) void this.#idle.evict((one) => one.scope.startsWith(scope));
       void this.#track(image.release());
     };
-    return { id, traits, run, [Symbol.dispose]: dispose };
+    return { id, traits, storesFiles: options.storesFiles, run, [Symbol.dispose]: dispose };
   }
 
   /** Freezes running tasks and holds new ones back. A task with a GPU is ended, to free its memory, and runs again later. */
@@ -507,9 +508,11 @@ const isCumulative = (ending: Ending): boolean =>
   ending.kind === "exceeded" && ["memory", "process", "disk"].includes(ending.limit);
 
 /** Resources are left out, because a retry may change them. A private program's key makes the name unguessable. */
-function copyName({ config, command, environment }: ContainerProgram, { region }: Execution, key?: string): string {
-  const program = JSON.stringify([config.digest, config.key, command, environment, key]);
-  return createHash("sha256").update(`${program}\n`).update(region).digest("hex");
+function copyName(program: ContainerProgram, { region }: Execution, key?: string): string {
+  const { config, command } = program;
+  const { environment } = identifyingForm(program);
+  const work = JSON.stringify([config.digest, config.key, command, environment, key]);
+  return createHash("sha256").update(`${work}\n`).update(region).digest("hex");
 }
 
 const askToSave = (container: Container): Promise<void> =>

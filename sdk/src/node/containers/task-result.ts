@@ -1,7 +1,7 @@
 import { ContainerTrap, concat } from "@conun/vm/internal";
 import { archiveBytes } from "../../files/archive.ts";
 import { type Attachments, encodeAttachments } from "../../files/attachments.ts";
-import { STORED_OUTPUT_CODE } from "../../files/stored-output.ts";
+import { STORED_SUCCESS } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND } from "../../runtimes/container-program.ts";
 import {
   CONTAINER_LIMITS,
@@ -115,17 +115,16 @@ class Delivery {
     const { outputBytes, storedBytes } = this.#limits;
     const attachments = await this.#attachments();
     const trailer = encodeAttachments(attachments);
-    const withAttachments = { kind: "trapped", code: STORED_OUTPUT_CODE } as const;
     if (this.#inlineBytes + trailer.length <= outputBytes) {
       const output = await appendFolder(stdout.start, this.#out);
       const log = this.#logWith(this.#warnings());
       if (trailer.length === 0) return { kind: "halted", code: 0, output, log };
-      return { ...withAttachments, output: concat([output, trailer]), log };
+      return { ...STORED_SUCCESS, output: concat([output, trailer]), log };
     }
     if (storedBytes === undefined) return this.#failed(exceeding("output"), "output");
     const list = await storeFolder("the output", this.#out, this.#task, stdout);
     const output = trailer.length === 0 ? Buffer.from(list) : encodeAttachments({ ...attachments, output: list });
-    if (output.length <= outputBytes) return { ...withAttachments, output, log: this.#logWith(this.#warnings()) };
+    if (output.length <= outputBytes) return { ...STORED_SUCCESS, output, log: this.#logWith(this.#warnings()) };
     this.#losses.push(LIST_TOO_LONG);
     return this.#failure(UNRETURNABLE, [], stdout.start, attachments);
   }

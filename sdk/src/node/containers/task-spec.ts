@@ -1,7 +1,6 @@
 import { toHex } from "@conun/vm";
 import { parseInputRegion, WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { type FileList, inputFilesOf } from "../../files/file-list.ts";
-import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
 import { DEFAULT_PATH } from "../images/image.ts";
@@ -36,10 +35,10 @@ export function taskSpec(
   program: ContainerProgram,
   image: HeldImage,
   { region, limits, onLog, storeFiles }: Execution,
-  sent?: SentFiles,
+  { sent, storesFiles }: { readonly sent?: SentFiles | undefined; readonly storesFiles?: boolean | undefined } = {},
 ): TaskSpec {
   const { stdin, args, seed } = parseInputRegion(region);
-  const { threads, processes, diskBytes } = program;
+  const { threads, processes, diskBytes, gpuToolkit } = program;
   // The first argument is the program's name.
   const command = [...commandOf(program, image), ...args.slice(1)];
   const environment = [
@@ -49,6 +48,8 @@ export function taskSpec(
     "HOME=/tmp",
     "USER=task",
     ...[...THREAD_VARIABLES, ...PROCESSOR_VARIABLES].map((name) => `${name}=${threads}`),
+    // A task checks by this variable that it can use its GPU.
+    ...(gpuToolkit ? [`CONUN_${gpuToolkit.name.toUpperCase()}=${gpuToolkit.version}`] : []),
     ...Object.entries(program.environment).map(([name, value]) => `${name}=${value}`),
     `CONUN_SEED=${toHex(seed)}`,
   ];
@@ -65,7 +66,7 @@ export function taskSpec(
   const [memoryBytes, outputBytes] = [limits.pages * WASM_PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
   const reuse = image.settings.Env?.find((entry) => entry.startsWith(`${REUSE_VARIABLE}=`));
   const request = { args: args.slice(1), seed: toHex(seed) };
-  const storedBytes = storeFiles !== undefined && outputBytes === OPEN_OUTPUT_LIMIT ? diskBytes : undefined;
+  const storedBytes = storeFiles !== undefined && storesFiles ? diskBytes : undefined;
   return {
     files: program.inputBytes === undefined ? undefined : (inputFilesOf(args) ?? { files: [], folders: [] }),
     reuse:

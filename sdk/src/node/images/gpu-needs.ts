@@ -1,29 +1,29 @@
 // What an image needs of a GPU, and the check of that inside a task.
 
+import type { ContainerProgram } from "../../runtimes/container-program.ts";
 import { warn } from "../requirements/differences.ts";
 import type { TargetedOptions } from "./target.ts";
 
 const VERSION = /\d+\.\d+/;
 
 /**
- * `CONUN_CUDA` or `CONUN_ROCM`, as an image declares it or as its maker's variables suggest. A job without GPUs gets it too,
- * because its retry may ask for one.
+ * The toolkit that an image declares with `CONUN_CUDA` or `CONUN_ROCM`, or that its maker's variables suggest.
  *
  * @param variables The image's.
  */
-export function gpuVariablesOf(
+export function gpuToolkitOf(
   variables: Readonly<Record<string, string | undefined>>,
   options: TargetedOptions,
-): Record<string, string> {
+): ContainerProgram["gpuToolkit"] {
   const { CONUN_CUDA, CONUN_ROCM } = variables;
-  if (CONUN_ROCM) return { CONUN_ROCM };
-  if (CONUN_CUDA) return { CONUN_CUDA };
-  if (CONUN_CUDA === "") return {};
+  if (CONUN_ROCM) return { name: "rocm", version: CONUN_ROCM };
+  if (CONUN_CUDA) return { name: "cuda", version: CONUN_CUDA };
+  if (CONUN_CUDA === "") return undefined;
   const { CUDA_VERSION, NVIDIA_REQUIRE_CUDA = "", ROCM_VERSION, ROCM_PATH, PATH = "" } = variables;
   const cuda = VERSION.exec(CUDA_VERSION ?? NVIDIA_REQUIRE_CUDA)?.[0];
   const hasRocm = Boolean(ROCM_VERSION || ROCM_PATH) || PATH.includes("/opt/rocm");
-  if (cuda !== undefined && !hasRocm) return { CONUN_CUDA: cuda };
-  if (cuda === undefined && hasRocm) return { CONUN_ROCM: VERSION.exec(ROCM_VERSION ?? "")?.[0] ?? "any" };
+  if (cuda !== undefined && !hasRocm) return { name: "cuda", version: cuda };
+  if (cuda === undefined && hasRocm) return { name: "rocm", version: VERSION.exec(ROCM_VERSION ?? "")?.[0] ?? "any" };
   const others = options.target?.otherMakers;
   if (others !== undefined && !hasRocm) {
     warn(
@@ -31,7 +31,7 @@ export function gpuVariablesOf(
       `the image has no sign of CUDA or ROCm, so tasks may get a GPU of ${others.join(" or ")}, and compute on the CPU if they cannot use it`,
     );
   }
-  return {};
+  return undefined;
 }
 
 /** The ROCm version that installed packages were built for. @param versions By name. */

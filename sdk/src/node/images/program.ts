@@ -4,7 +4,7 @@ import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import { requireNoSecretValue } from "../../requester/plan/input-secrets.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
-import { encodeContainerProgram } from "../../runtimes/container-program.ts";
+import { type ContainerProgram, encodeContainerProgram } from "../../runtimes/container-program.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
 import { warn } from "../requirements/differences.ts";
 import { withLayers } from "./compose.ts";
@@ -12,7 +12,7 @@ import { dataLayers } from "./data-layer.ts";
 import { scriptsOf } from "./expectations/code.ts";
 import { refuseWindowsLineEnds } from "./expectations/line-ends.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
-import { gpuVariablesOf } from "./gpu-needs.ts";
+import { gpuToolkitOf } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
 import { INIT, withInit } from "./init.ts";
 import { modelLayers } from "./models/layers.ts";
@@ -62,8 +62,7 @@ export async function buildForTarget(
   const image = await imageOf(path, { ...options, gpus: resources.gpus, onModules });
   for (const text of unmetExpectations(path, options, modules)) warn(options, text);
   const stored = await describeImage(image, { blobKey, onProgress, signal });
-  const environment = await repeatedVariablesOf(image, options);
-  const program = { kind: "conun/container", version: 1, ...stored, environment } as const;
+  const program = { ...stored, ...(await repeatedSettingsOf(image, options)) };
   return {
     name: basename(resolve(path)),
     bytes: encodeContainerProgram({ ...program, command: commandOf(options), ...resources }),
@@ -85,12 +84,15 @@ function commandOf({ command = [], image }: TargetedOptions): string[] {
   return command.length === 0 ? [] : [image ? INIT : ACTIVATED, ...command];
 }
 
-/** Plans, workers and retries read these variables from the program, because they do not have the image. */
-async function repeatedVariablesOf({ config }: LocalImage, options: TargetedOptions): Promise<Record<string, string>> {
+/** Plans, workers and retries read these settings from the program, because they do not have the image. */
+async function repeatedSettingsOf(
+  { config }: LocalImage,
+  options: TargetedOptions,
+): Promise<Pick<ContainerProgram, "environment" | "gpuToolkit">> {
   const entries = (await configOf(config)).config?.Env ?? [];
   const variables: Record<string, string> = Object.fromEntries(entries.map((one) => one.split(/=(.*)/s, 2)));
   const { CONUN_MODELS } = variables;
-  return { ...gpuVariablesOf(variables, options), ...(CONUN_MODELS && { CONUN_MODELS }) };
+  return { environment: CONUN_MODELS ? { CONUN_MODELS } : {}, gpuToolkit: gpuToolkitOf(variables, options) };
 }
 
 async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {

@@ -5,9 +5,8 @@ import { encryptBlob } from "../../private/blobs.ts";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
 import { totalSize } from "../../sizes.ts";
 import { writeFile } from "../../storage/blocks/write-file.ts";
-import { MANIFEST_VERSION } from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
-import { putMissing, requireManifestVersion } from "../../storage/publish/objects.ts";
+import { putMissing } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import { findOrMake } from "../packages/lock.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
@@ -42,7 +41,7 @@ const storedSchema = z.object({ cid: z.string(), size: z.int() });
  * Stores the blobs of an image as streams, and checks their digests. A blob whose CID this machine knows is not read again
  * while the storage has it.
  *
- * @throws ConunError `IMAGE_INVALID`; StorageError, `STORAGE_DENIED` if the service is too old for container jobs.
+ * @throws ConunError `IMAGE_INVALID`; StorageError.
  */
 export async function publishImage(
   image: LocalImage,
@@ -50,7 +49,6 @@ export async function publishImage(
   options: PublishImageOptions = {},
 ): Promise<StoredImage> {
   const { signal } = options;
-  await requireManifestVersion(MANIFEST_VERSION, storage, { signal });
   const [size, quota] = [totalSize(image.layers), (await storage.limits?.({ signal }))?.quotaBytes];
   if (quota !== undefined && size > quota) {
     const message = `The image has ${megabytes(size)}, more than the storage service's whole quota of ${megabytes(quota)}.`;

@@ -12,7 +12,7 @@ const RETRY_SALT = /^0x7265747279([0-9a-f]{12})([0-9a-f]{20})/;
 
 export const idPrefixOf = (jobId: JobId): string => jobId.slice(2, 22);
 
-/** The link is in the salt, because the description of a private job is encrypted. */
+/** The link is in the salt, because the `retryOf` of a private job is encrypted. */
 function retrySalt({ jobId, postedBlock }: Pick<JobState, "jobId" | "postedBlock">, random: Hex): Hex {
   const block = postedBlock.toString(16).padStart(12, "0");
   return `0x7265747279${block}${idPrefixOf(jobId)}${random.slice(-22)}`;
@@ -27,15 +27,9 @@ export function retriedBySalt(salt: Hex): { readonly block: number; readonly idP
 export const continuesJob = ({ requester, salt }: Pick<JobSpec, "requester" | "salt">, earlier: string): boolean =>
   retriedBySalt(salt) !== undefined || salt === saltOf(requester, repostKey({ id: earlier as JobId }));
 
-/** The salt and the options of a job that may be in a stream, or a retry. If a key has decided the salt, a retry's link is the default description. */
-export function withLink(salt: Hex, options: MapOptions): { readonly salt: Hex; readonly options: MapOptions } {
-  const { retryOf, key, description, stream } = options;
-  if (stream !== undefined && key === undefined) return { salt: streamSalt(stream, salt), options };
-  if (retryOf === undefined) return { salt, options };
-  if (key === undefined) return { salt: retrySalt(retryOf, salt), options };
-  return { salt, options: { ...options, description: description ?? `Retry of ${retryOf.jobId}` } };
+/** The salt of a job that may be in a stream, or a retry. A salt that a key has decided cannot hold a link. */
+export function linkedSalt(salt: Hex, { retryOf, key, stream }: MapOptions): Hex {
+  if (key !== undefined) return salt;
+  if (stream !== undefined) return streamSalt(stream, salt);
+  return retryOf === undefined ? salt : retrySalt(retryOf, salt);
 }
-
-/** A further line may record the retry's confidence. */
-export const retriedByDescription = (description: string): JobId | undefined =>
-  /^Retry of (0x[0-9a-f]{64})(?:\n|$)/.exec(description)?.[1] as JobId | undefined;

@@ -14,7 +14,7 @@ export async function postRetry(
   tasks: readonly number[],
 ): Promise<JobView> {
   const [program, { name, outputs }] = await Promise.all([programOf(conun, job, undefined), job.manifest()]);
-  const { price: _, ...options } = sameSettings(job.spec, {
+  const own = {
     name,
     mediaType: outputs.mediaType,
     limits: { seconds: Math.ceil(Number(job.spec.limits.steps) / CONTAINER_STEPS_PER_SECOND) },
@@ -22,6 +22,7 @@ export async function postRetry(
     // The usual batch size, and no cancellation if the tasks fail again.
     trial: true,
     trialMayFail: true,
-  });
+  };
+  const { price: _, ...options } = sameSettings(job.spec, own, outputs.storesFiles);
   return conun.submit(await conun.prepare(program, sameInputs(job, tasks), { ...options, ...SEARCHED }), {});
 }

@@ -39,8 +39,13 @@ export async function sameName(job: Pick<JobView, "manifest">, signal: AbortSign
   return (await job.manifest({ signal }).catch(() => undefined))?.name ?? "";
 }
 
-/** Options with the room, pool, privacy and judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */
-export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
+/**
+ * Options with the room, pool, privacy and judges of a job, where they name none. Steps are measured anew, and prices are today's,
+ * for the same speed.
+ *
+ * @param storesFiles `outputs.storesFiles` of the job's manifest. It is passed on unless the options name an output limit.
+ */
+export function sameSettings(spec: JobSpec, options: MapOptions = {}, storesFiles = false): MapOptions {
   const { limits = {}, price = {}, resolver, replicas = spec.replicas } = options;
   const own = taskLimitsOf(spec);
   const { memoryBytes = Number(own.pages) * WASM_PAGE_BYTES, outputBytes = Number(own.outputBytes) } = limits;
@@ -49,7 +54,12 @@ export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOption
   const { stepsPerSecond = speedOfPrice(spec.maxStepPrice) } = price;
   return {
     ...options,
-    limits: { ...limits, memoryBytes, outputBytes },
+    limits: {
+      ...limits,
+      memoryBytes,
+      outputBytes,
+      ...(storesFiles && limits.outputBytes === undefined && { storesFiles }),
+    },
     price: { ...price, stepsPerSecond },
     ...(pool !== undefined && { pool }),
     ...(isPrivate(spec) && { private: true }),

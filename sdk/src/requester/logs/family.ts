@@ -98,7 +98,7 @@ export class JobFamily {
       await this.#add(child, "retry", wantedOf(parent, await repostedTasks(parent, child, signal)));
       return;
     }
-    const record = decodeRecord(child.id, (await child.manifest({ signal })).description);
+    const record = decodeRecord(child.id, await child.manifest({ signal }));
     const purpose = Object.hasOwn(PURPOSES, record.purpose) ? PURPOSES[record.purpose] : "check";
     const source = await this.#add(child, purpose, wantedOf(parent, record.tasks.entries()));
     this.#records.set(source, { ...record, parent });

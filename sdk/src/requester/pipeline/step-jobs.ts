@@ -4,6 +4,7 @@ import { throughOutage } from "../../outages/retry.ts";
 import { isPrivate } from "../../private/spec.ts";
 import { formatCon, max, min } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
+import { isIdOf } from "../../runtimes/describe.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { retryKey } from "../children/keys.ts";
 import { sameInputs } from "../children/same.ts";
@@ -223,7 +224,7 @@ export class StepJobs {
 
   /** A job with checkpoints runs the resumable form of the step's program. */
   #isLong({ spec }: Job): boolean {
-    return spec.programId !== this.#one.program.id && !isPrivate(spec);
+    return !isIdOf(this.#one.program, spec.programId) && !isPrivate(spec);
   }
 
   /** @throws ConunError `PIPELINE_STOPPED` if a job is cancelled meanwhile, or long tasks have used up the budget. */

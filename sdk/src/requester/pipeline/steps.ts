@@ -4,6 +4,7 @@ import { signing } from "../../client/write.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { workIdOf } from "../../runtimes/describe.ts";
 import { childrenOf } from "../children/find.ts";
 import { againKey, retryKey, trialKey } from "../children/keys.ts";
 import type { Job } from "../job.ts";
@@ -36,7 +37,7 @@ export async function placeSteps(
     const sources = sourcesOf(given, place);
     const program = await conun.load(given.program, signal);
     const before = sources.map((source) => placed[source] as PlacedStep);
-    const origin = `${joinKeys(key, before)} > ${program.id} ${given.group ?? 1}`;
+    const origin = `${joinKeys(key, before)} > ${workIdOf(program)} ${given.group ?? 1}`;
     const isReady = before.every((source) => postedJobOf(source) !== undefined);
     const find = async (step: PipelineStep): Promise<FoundStep> => {
       const path = origin + identityOf(step);

@@ -32,6 +32,8 @@ export interface Estimate extends CostEstimate {
   readonly guarantee: Guarantee;
   /** The workers that could read a private job if it were posted now. */
   readonly readers?: readonly JobReader[];
+  /** Whether outputs above the output limit would be stored as files. */
+  readonly storesFiles?: boolean | undefined;
   /** What cannot be known before the job runs, for the user. `expected` is then the most that the tasks can cost. */
   readonly unknown?: string;
   /** Where gas or finality makes the job expensive or slow. `map` passes their messages to `onWarning` before it pays. */
@@ -129,6 +131,7 @@ export async function estimateJob(
     ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond) }),
     guarantee,
     ...(readers && { readers }),
+    ...(options.limits?.storesFiles && { storesFiles: true }),
     notices: [...noticesOf(options, { spec, cost }, measured, chain), ...unfunded],
     tasks: taskCount,
     batches: batchCount(spec),

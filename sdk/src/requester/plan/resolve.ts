@@ -1,7 +1,6 @@
 import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Client } from "../../client/client.ts";
 import { networkPoolOf } from "../../extensions/client.ts";
-import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
@@ -51,13 +50,13 @@ export async function resolveOptions(
   }
   const { id: pool } = await intendedPool(client, reference, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
-  const outputBytes = given.limits?.outputBytes ?? (container ? OPEN_OUTPUT_LIMIT : undefined);
+  const storesFiles = container && (given.limits?.storesFiles ?? given.limits?.outputBytes === undefined);
   const options = {
     ...common,
     ...(trust && { ...trust, bond: given.bond ?? leastBond(chain) }),
     pool,
     exclude: given.exclude?.map((owner) => address(owner, "exclude")),
-    limits: { ...given.limits, memoryBytes, outputBytes },
+    limits: { ...given.limits, memoryBytes, storesFiles },
   };
   const needs = {
     pool,

@@ -16,6 +16,7 @@ import { formatCon, max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import { isIdOf } from "../../runtimes/describe.ts";
 import type { Measurement, Segments } from "../local/measure.ts";
 import type { TaskRuntime } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
@@ -112,8 +113,8 @@ interface Slice {
 
 /** Whether a job runs this program, with or without checkpoints. */
 export async function isSameProgram(spec: JobSpec, program: LoadedProgram): Promise<boolean> {
-  if (spec.programId === program.id || !mayHaveSegments(spec)) return spec.programId === program.id;
-  return spec.programId === (await resumableOf(program).catch(() => undefined))?.id;
+  if (isIdOf(program, spec.programId)) return true;
+  return mayHaveSegments(spec) && spec.programId === (await resumableOf(program).catch(() => undefined))?.id;
 }
 
 /** Measures like {@link Measuring}, but only for some seconds: if a task has not ended by then, it plans segments. */

@@ -102,9 +102,9 @@ export class CheckJobs {
 
   async #add(posted: PostedJob): Promise<void> {
     const job = this.#pool.open(posted);
-    const { description, exclude = [] } = await job.manifest({ signal: this.#signal });
+    const { exclude = [], rerun } = await job.manifest({ signal: this.#signal });
     this.all.push({
-      ...decodeRecord(job.id, description),
+      ...decodeRecord(job.id, { rerun }),
       job,
       exclude: exclude.map((owner) => address(owner, "exclude")),
     });

@@ -6,7 +6,7 @@ import type { JobState } from "../../protocol/state.ts";
 import { shortLine } from "../../short-text.ts";
 import type { Connection } from "../children/connection.ts";
 import { leftOf } from "../children/funds.ts";
-import { sameName, sameSettings } from "../children/same.ts";
+import { sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { fundsOf } from "../plan/chain-view.ts";
@@ -72,17 +72,12 @@ export class CheckTerms {
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
     const isBackup = record.purpose === "backup";
-    const name = `${TITLES[record.purpose]} of ${shortLine(await sameName(job, signal), 80) || job.id}`;
+    const manifest = await job.manifest({ signal });
+    const name = `${TITLES[record.purpose]} of ${shortLine(manifest.name, 80) || job.id}`;
     const plan: Planner = async (settings) => {
-      const options = sameSettings(job.spec, {
-        ...settings,
-        prepaid,
-        maxFeePerGas: this.#maxFeePerGas,
-        signal,
-        exclude,
-        name,
-        description: encodeRecord(record),
-      });
+      const own = { prepaid, maxFeePerGas: this.#maxFeePerGas, signal, exclude, name };
+      const annotations = { rerun: encodeRecord(record) };
+      const options = sameSettings(job.spec, { ...settings, ...own, annotations }, manifest.outputs.storesFiles);
       return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
     };
     if (!isBackup && !isBeside) return this.#planCheck(record, state, plan, prepaid);

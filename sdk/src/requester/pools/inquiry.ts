@@ -1,7 +1,6 @@
 /** Decides which members of a pool to believe. See docs/reference/verification.md, "Spot checks in a pool". */
 import { isLost } from "../../files/stored-output.ts";
 import type { Address } from "../../protocol/primitives.ts";
-import { limitOf } from "../../runtimes/container-result.ts";
 import { isOutOfTime } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { secret } from "../verify/secret.ts";
@@ -31,8 +30,6 @@ interface Parts {
   readonly draws?: readonly Draw[];
   /** Undefined for a deterministic program, whose run on this machine is the truth. */
   readonly stepsPerSecond: number | undefined;
-  /** Whether large outputs go to storage. Workers of earlier releases report the output limit instead. */
-  readonly storesOutputs?: boolean;
 }
 
 /** Runs that agree with each other. */
@@ -85,7 +82,7 @@ export class Inquiry {
     let late: Awaited<ReturnType<Inquiry["answerTo"]>>;
     for (const run of this.#parts.runs.of(task)) {
       const result = await run.result();
-      if (result !== undefined && !this.#isLimitedByMachine(result)) return { run, result };
+      if (result !== undefined && !isOutOfTime(result)) return { run, result };
       // A trial has a lower time limit than its job.
       if (result !== undefined && run.source !== "trial") late ??= { run, result };
     }
@@ -135,11 +132,7 @@ export class Inquiry {
 
   /** A slow machine runs out of time without lying. A deterministic program has no time limit. */
   #isComparable(result: TaskResult | undefined): result is TaskResult {
-    return result !== undefined && (this.#parts.stepsPerSecond === undefined || !this.#isLimitedByMachine(result));
-  }
-
-  #isLimitedByMachine(result: TaskResult): boolean {
-    return isOutOfTime(result) || (this.#parts.storesOutputs === true && limitOf(result) === "output");
+    return result !== undefined && (this.#parts.stepsPerSecond === undefined || !isOutOfTime(result));
   }
 
   async #sample(): Promise<boolean> {
@@ -296,7 +289,7 @@ export class Inquiry {
     const late = new Set<Author>();
     for (const run of this.#parts.runs.of(task)) {
       const result = await run.result();
-      if (run.source !== "trial" && result !== undefined && this.#isLimitedByMachine(result)) late.add(run.author);
+      if (run.source !== "trial" && result !== undefined && isOutOfTime(result)) late.add(run.author);
     }
     return late;
   }

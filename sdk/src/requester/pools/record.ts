@@ -1,9 +1,10 @@
-/** What a job that runs tasks of another one says of itself, in its manifest's description: docs/design/formats.md. */
+/** What a job that runs tasks of another one says of itself, in its manifest's field `rerun`: docs/design/formats.md. */
 import { failure } from "../../errors/failure.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { JobAnnotations } from "../../storage/codec/annotations.ts";
 import type { PostedCheck } from "../verify/options.ts";
 
-/** Task numbers that fit into a description at least, whatever their order. */
+/** Task numbers that fit into a manifest at least, whatever their order. */
 export const MOST_RANGES = 300;
 
 /** `custom` stands for the requester's own function. */
@@ -34,7 +35,7 @@ function rangesOf(tasks: readonly number[]): [first: number, count: number][] {
   return ranges;
 }
 
-/** Lists whose task numbers each fit into a job's description. */
+/** Lists whose task numbers each fit into a job's manifest. */
 export function inParts(tasks: readonly number[]): (readonly number[])[] {
   const ranges = rangesOf(tasks);
   const parts: (readonly number[])[] = [];
@@ -46,15 +47,18 @@ export function inParts(tasks: readonly number[]): (readonly number[])[] {
   return parts;
 }
 
-export const encodeRecord = (record: CheckRecord): string =>
-  JSON.stringify({ ...record, tasks: rangesOf(record.tasks) });
+export function encodeRecord({ tasks, liars, vouched, ...record }: CheckRecord): JobAnnotations["rerun"] {
+  return {
+    ...record,
+    tasks: rangesOf(tasks),
+    ...(liars && { liars: [...liars] }),
+    ...(vouched && { vouched: [...vouched] }),
+  };
+}
 
 /** Only the requester can post such a job, and the chain holds its manifest's digest. @throws ConunError `SPEC_MISMATCH` */
-export function decodeRecord(jobId: JobId, description: string): CheckRecord {
-  try {
-    const { tasks, ...record } = JSON.parse(description) as Omit<CheckRecord, "tasks"> & { tasks: [number, number][] };
-    return { ...record, tasks: tasks.flatMap(([first, length]) => Array.from({ length }, (_, at) => first + at)) };
-  } catch (cause) {
-    throw failure("SPEC_MISMATCH", `Job ${jobId} does not say which tasks it checks.`, { cause });
-  }
+export function decodeRecord(jobId: JobId, { rerun }: JobAnnotations): CheckRecord {
+  if (rerun === undefined) throw failure("SPEC_MISMATCH", `Job ${jobId} does not say which tasks it checks.`);
+  const tasks = rerun.tasks.flatMap(([first, length]) => Array.from({ length }, (_, at) => first + at));
+  return { ...rerun, tasks } as CheckRecord;
 }

@@ -3,9 +3,9 @@
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import { lab } from "../../extensions/requester.ts";
-import { isLost, OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
+import { isLost } from "../../files/stored-output.ts";
 import { getPoolMembers } from "../../pools/read.ts";
-import { isPrivate, taskLimitsOf, UNDECRYPTABLE } from "../../private/spec.ts";
+import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -228,8 +228,7 @@ class PoolChecks {
     const { draws = [], localResults = [] } = this.#early ?? {};
     for (const result of localResults) opinions.addLocal(result);
     const share = isAlone ? 0 : this.#share;
-    const storesOutputs = Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
-    const inquiry = new Inquiry({ runs, opinions, agree, share, draws, stepsPerSecond, storesOutputs });
+    const inquiry = new Inquiry({ runs, opinions, agree, share, draws, stepsPerSecond });
     await inquiry.run().finally(() => opinions.close());
 
     const contributions = await inquiry.contributions();

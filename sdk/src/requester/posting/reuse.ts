@@ -10,11 +10,12 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { isIdOf } from "../../runtimes/describe.ts";
 import type { MapOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import { warn } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
-import { confidenceOf, requireConfidence } from "../verify/confidence.ts";
+import { requireConfidence } from "../verify/confidence.ts";
 import type { Posted, Poster, Work } from "./poster.ts";
 import { startRun } from "./submit.ts";
 
@@ -44,9 +45,9 @@ export async function reuseJob<Job extends Posted>(
     throw reused("whose program, inputs or seed differ from what is given now");
   const { confidence } = options;
   requireConfidence(confidence);
-  if (confidence !== undefined && confidence > (confidenceOf(await job.manifest({ signal })) ?? 0))
+  if (confidence !== undefined && confidence > ((await job.manifest({ signal })).confidence ?? 0))
     throw reused(`which was not posted with a confidence of ${confidence}`);
-  const isLong = !isPrivate(spec) && spec.programId !== program.id;
+  const isLong = !isPrivate(spec) && !isIdOf(program, spec.programId);
   if (budget < spec.budget) {
     const most = batchCount(spec) * (await getWorstCase(client, { spec, batch: 0n, signal }));
     if (isLong || most > budget) throw reused(`which can cost more than the budget of ${formatCon(budget)} CON`);

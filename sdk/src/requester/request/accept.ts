@@ -16,6 +16,7 @@ type DataOption = Exclude<keyof EstimateOptions, `on${string}` | "compare" | "ex
 /** The options that are not callbacks, each with the keys of its own options. */
 const KNOWN: Record<DataOption, true | readonly string[]> = {
   allowSecret: true,
+  annotations: true,
   auditRate: true,
   batchSize: true,
   bond: true,
@@ -30,7 +31,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   exclude: true,
   keeper: true,
   key: true,
-  limits: ["steps", "memoryBytes", "outputBytes", "seconds"],
+  limits: ["steps", "memoryBytes", "outputBytes", "storesFiles", "seconds"],
   maxFeePerGas: true,
   measured: true,
   mediaType: true,

@@ -1,6 +1,5 @@
 import type { DisputeSource } from "../../dispute/source.ts";
 import type { JobData } from "../track/job-data.ts";
-import { confidenceOf } from "../verify/confidence.ts";
 
 /**
  * The confidence that a job was posted with, and the source for its checks. Results are read even if the manifest cannot be.
@@ -12,12 +11,12 @@ export async function postedConfidence(
 ): Promise<{ readonly confidence?: number | undefined; readonly source: DisputeSource }> {
   const source = data.source();
   try {
-    return { confidence: confidenceOf(await data.manifest({ signal })), source };
+    return { confidence: (await data.manifest({ signal })).confidence, source };
   } catch (error) {
     signal?.throwIfAborted();
     let isDefault = false;
     const job: DisputeSource["job"] = async (jobId, options) => {
-      isDefault ||= confidenceOf(await data.manifest(options)) === undefined;
+      isDefault ||= (await data.manifest(options)).confidence === undefined;
       if (!isDefault) throw error;
       return source.job(jobId, options);
     };

@@ -106,7 +106,10 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
     published: async (other, batch, signal) => (await readerOf(other)).batch(batch, signal),
     unchecked: (options, known) => reader.read({ ...options, check: false, outputs: true }, false, known),
     decrypt: (...published) => reader.decrypt(...published),
-    load: (program, signal) => loadHere(job.client, program, { ...data.inputStorages(), job: keeping, signal }),
+    async load(program, signal) {
+      const { storesFiles } = (await data.manifest({ signal })).outputs;
+      return loadHere(job.client, program, { ...data.inputStorages(), job: keeping, storesFiles, signal });
+    },
   });
   return {
     async *results({ check = {}, ...options }) {

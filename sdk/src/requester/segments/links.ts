@@ -9,6 +9,7 @@ import { MILLION } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import type { JobAnnotations } from "../../storage/codec/annotations.ts";
 import { checkJsonSize, listOf } from "../../storage/codec/json.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
@@ -118,28 +119,21 @@ export function encodeLinks(links: readonly Link[], confirmer?: Owner): Uint8Arr
   return new TextEncoder().encode(JSON.stringify(document));
 }
 
-/** The description in the manifest of a later job, which names its links. */
-export const describeLinks = (run: JobId, cid: string): string => `Continues the long run ${run}. Links: ${cid}`;
-
-export const linksCidOf = (description: string): string | undefined =>
-  /^Continues the long run \S+ Links: (\S+)$/.exec(description)?.[1];
-
 async function fetchLinks(cid: string, { storage, providers }: Storages, signal?: AbortSignal): Promise<string> {
   const bytes = await storage.get(cid, { providers, maxBytes: MAX_LINKS_BYTES, signal });
   checkJsonSize(bytes);
   return new TextDecoder().decode(bytes);
 }
 
-/** The results that a task is meant to confirm, as its job's poster claims. @param description Of the job's manifest. */
+/** The results that a task is meant to confirm, as its job's poster claims. */
 export async function checkedResults(
-  description: string,
+  { continues }: JobAnnotations,
   task: number,
   storages: Storages,
   signal: AbortSignal,
 ): Promise<readonly EarlierResult[]> {
-  const cid = linksCidOf(description);
-  if (cid === undefined) return [];
-  const { links } = linksSchema.parse(JSON.parse(await fetchLinks(cid, storages, signal)));
+  if (continues === undefined) return [];
+  const { links } = linksSchema.parse(JSON.parse(await fetchLinks(continues.links, storages, signal)));
   return (links[task]?.checks ?? []) as EarlierResult[];
 }
 
@@ -164,12 +158,11 @@ export async function verifyLinks(
     });
   const changed = changedField(job.spec, first.spec);
   if (changed !== undefined) throw forged(`its ${changed} differs from that of the first job`);
-  const { description, exclude } = await job.manifest({ signal });
-  const cid = linksCidOf(description);
-  if (cid === undefined || description !== describeLinks(first.id, cid)) throw forged("its manifest names no links");
+  const { continues, exclude } = await job.manifest({ signal });
+  if (continues?.run !== first.id) throw forged("its manifest names no links");
   const manifest = parseManifestUri(job.hint);
   const providers = [...new Set([...manifest.providers, ...known])];
-  const text = await fetchLinks(cid, { storage, providers }, signal);
+  const text = await fetchLinks(continues.links, { storage, providers }, signal);
   try {
     const parsed = linksSchema.safeParse(JSON.parse(text));
     if (!parsed.success) throw forged("its links are malformed", parsed.error);
@@ -207,7 +200,14 @@ export async function verifyLinks(
     }
     const checkpoints = roots.map(({ checkpoint }) => checkpoint);
     const proofs = roots.map(({ link }) => link as Link);
-    return { checkpoints, links: proofs, results, confirmer, excluded: new Set(exclude), stored: [manifest.cid, cid] };
+    return {
+      checkpoints,
+      links: proofs,
+      results,
+      confirmer,
+      excluded: new Set(exclude),
+      stored: [manifest.cid, continues.links],
+    };
   } catch (error) {
     const isMalformed = [SyntaxError, RangeError, FormatError].some((kind) => error instanceof kind);
     throw isMalformed ? forged("its links are malformed", error) : error;

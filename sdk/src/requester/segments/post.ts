@@ -14,7 +14,6 @@ import {
   decodeInputsIndex,
   encodeInputsIndex,
   type JobManifest,
-  jobManifest,
   MAX_INDEX_BYTES,
 } from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
@@ -32,7 +31,7 @@ import type { SegmentJob } from "../types/long-run.ts";
 import type { Chains } from "./chains.ts";
 import { costOf, getPrices, shortageOf } from "./funds.ts";
 import { KEPT_SECONDS, type RunView } from "./jobs.ts";
-import { ALWAYS_AUDITED, describeLinks, encodeLinks, type Link } from "./links.ts";
+import { ALWAYS_AUDITED, encodeLinks, type Link } from "./links.ts";
 import type { Posting } from "./postings.ts";
 import { graceOf, patienceOf } from "./stalls.ts";
 import type { Head, Place } from "./votes.ts";
@@ -135,9 +134,14 @@ export class Poster {
       storage.put(index, keeping),
       storage.put(encodeLinks(inputs, confirmer), keeping),
     ]);
-    const described = { description: describeLinks(run, links.cid), inputs: { cid: stored.cid, size: stored.size } };
+    const { name, program, outputs, blobs } = manifest;
     const { cid, hint, digest } = await publishJobManifest(
-      jobManifest({ ...manifest, ...described, exclude: [...(manifest.exclude ?? []), ...exclude] }),
+      {
+        ...{ name, description: "", program, outputs, blobs },
+        inputs: { cid: stored.cid, size: stored.size },
+        exclude: [...(manifest.exclude ?? []), ...exclude],
+        continues: { run, links: links.cid },
+      },
       storage,
       keeping,
     );

@@ -1,5 +1,5 @@
 /** The limits and prices of the tasks that a stream sends straight to workers, and of the jobs that seal them. */
-import { CHANNEL_LIMITS, describeSeal } from "../../mailbox/channel-protocol.ts";
+import { CHANNEL_LIMITS, encodeSeal } from "../../mailbox/channel-protocol.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
@@ -38,13 +38,14 @@ function asMeasured(steps: readonly bigint[]): MapOptions {
 
 export async function termsOf({ conun, program, options }: StreamParts, first: JobSpec): Promise<StreamTerms> {
   const { isDeterministic, stepsPerSecond = 0 } = program.traits;
-  const settings = sameSettings(first, {
+  const own: MapOptions = {
     ...options,
     price: { ...options.price, stepPrice: first.maxStepPrice },
     batchSize: 1,
     // The first job has shown the warnings about these options.
     onWarning: () => undefined,
-  });
+  };
+  const settings = sameSettings(first, own, !isDeterministic);
   const at = async (steps: bigint | undefined): Promise<TaskTerms> => {
     const measured = isDeterministic && steps !== undefined && asMeasured([steps]);
     const asked = { ...settings, ...measured, limits: { ...settings.limits, steps } };
@@ -66,7 +67,9 @@ export function sealOptions(terms: StreamTerms, { tasks, batchSize }: Seal): Map
   return {
     ...settings,
     ...(isDeterministic && asMeasured(used)),
-    description: describeSeal(tasks.map(({ index, direct }) => ({ task: index, holder: direct?.holder ?? "" }))),
+    annotations: {
+      seal: encodeSeal(tasks.map(({ index, direct }) => ({ task: index, holder: direct?.holder ?? "" }))),
+    },
     batchSize,
     budget: BigInt(tasks.length) * reserve,
     limits: { ...settings.limits, steps: isDeterministic ? most : steps },

@@ -4,7 +4,7 @@ import type { Connection } from "../children/connection.ts";
 import { repostKey } from "../children/keys.ts";
 import { programOf } from "../children/post.ts";
 import { thatEnd } from "../children/repost/measure.ts";
-import { sameName, sameSettings } from "../children/same.ts";
+import { sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import { SEARCHED } from "../plan/input-secrets.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
@@ -38,13 +38,14 @@ export async function prepareRepost(
   const before = await conun.find(key, { signal });
   if (before !== undefined) return { kind: "posted", jobId: before.id };
   const judge = isProvable(spec) ? { resolver: spec.resolver, replicas: spec.replicas } : {};
-  const options = sameSettings(spec, { ...judge, repost: false, ...given });
+  const manifest = await job.manifest({ signal });
+  const options = sameSettings(spec, { ...judge, repost: false, ...given }, manifest.outputs.storesFiles);
   if (spec.limits.steps >= stepCeiling(options)) return { kind: "endless" };
   const program = await programOf(conun, job, signal);
   const ending = await thatEnd(conun, job, { program, tasks: indices.toSorted((a, b) => a - b) }, options);
   if (ending === undefined) return { kind: "endless" };
   const { tasks, inputs, estimate } = ending;
-  const name = given.name ?? (await sameName(job, signal));
+  const name = given.name ?? manifest.name;
   const prepared = await conun.prepare(program, inputs, {
     ...options,
     ...SEARCHED,

@@ -14,7 +14,6 @@ import { replaySeconds } from "../../protocol/revealing.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
 import { heldWindowSeconds } from "../../protocol/windows.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
-import { jobManifest } from "../../storage/codec/manifest.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
@@ -40,7 +39,6 @@ import type { Plan } from "../plan/work.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork } from "../plan/work.ts";
 import { warn } from "../request/accept.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
-import { describedWith } from "../verify/confidence.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import type { InputsWithFiles } from "./input-files.ts";
@@ -62,6 +60,8 @@ export interface PreparedJob {
   /** The seed of its tasks: the one that was given, or the one that was chosen. */
   readonly seed?: JobSeed | undefined;
   readonly guarantee?: Guarantee;
+  /** Whether outputs above the output limit are stored as files. */
+  readonly storesFiles?: boolean | undefined;
   /** The workers that can read a private job. Its envelope opens for this very `spec` only. */
   readonly readers?: readonly JobReader[];
   readonly measured: Measurement | undefined;
@@ -213,20 +213,22 @@ async function storeAndPlan(
     challengeNotices(client, whole, options),
   ]);
   const planned = { ...whole, budget: max(least, isLong ? min(whole.budget, cost.tiedUp) : firstBudget) };
-  const { name = defaultJobName(given, options), mediaType = BINARY } = options;
-  const description = describedWith(options.description ?? "", options.confidence);
+  const { name = defaultJobName(given, options), description = "", mediaType = BINARY, confidence } = options;
+  // A retry without a key has its link in its salt.
+  const retryOf = options.key === undefined ? undefined : options.retryOf?.jobId;
+  const labels = { name, description, confidence, retryOf, ...options.annotations };
+  const storing = options.limits?.storesFiles ? ({ storesFiles: true } as const) : undefined;
   // The manifest comes last, because an envelope is bound to the rest of the specification.
-  const envelope = await encryption?.envelope(planned, { name, description, mediaType });
+  const envelope = await encryption?.envelope(planned, { ...labels, mediaType });
   const manifest = await publishJobManifest(
-    jobManifest({
-      ...(envelope === undefined
-        ? { name, description, outputs: { mediaType } }
-        : { name: "", description: "", outputs: { mediaType: BINARY }, envelope }),
+    {
+      ...(envelope === undefined ? labels : { name: "", description: "", envelope }),
       program: { cid: stored.cid, size: stored.size },
       inputs: { cid: published.index.cid, size: published.index.size },
+      outputs: { mediaType: envelope === undefined ? mediaType : BINARY, ...storing },
       blobs: [...blobs],
       exclude: [...exclude],
-    }),
+    },
     storage,
     { signal },
   );
@@ -248,6 +250,7 @@ async function storeAndPlan(
   return {
     spec,
     hint: manifest.hint,
+    ...storing,
     seed,
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     ...(encryption && { readers: encryption.readers }),

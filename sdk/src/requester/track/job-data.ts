@@ -46,13 +46,10 @@ export class JobData {
   async manifest(options: AbortOptions = {}): Promise<JobManifest> {
     const { storage, providers } = this.storages();
     const { signal } = options;
-    const manifest = await fetchJobManifest(this.#job.hint, this.#job.spec.manifestDigest, storage, {
-      providers,
-      signal,
-    });
+    const manifest = await fetchJobManifest(this.#job.hint, this.#job.spec, storage, { providers, signal });
     if (!isPrivate(this.#job.spec) || !this.isRequester) return manifest;
-    const { name, description, mediaType } = (await this.keys(signal)).labels;
-    return { ...manifest, name, description, outputs: { mediaType } };
+    const { mediaType, ...labels } = (await this.keys(signal)).labels;
+    return { ...manifest, ...labels, outputs: { ...manifest.outputs, mediaType } };
   }
 
   async guarantee(options: AbortOptions = {}): Promise<Guarantee> {

@@ -1,6 +1,5 @@
-/** What a requester's confidence means, and how a job records it. */
+/** What a requester's confidence means. */
 import { failure } from "../../errors/failure.ts";
-import type { JobManifest } from "../../storage/codec/manifest.ts";
 
 /** A confidence is the least probability of catching a worker that is wrong in this share of its results. */
 export const ERROR_RATE = 0.1;
@@ -14,9 +13,6 @@ export const CONFIDENCE_RANGE = { min: 0.5, max: 0.999999 } as const;
 export const CONFIDENCE_EXPECTED: string = `a number from ${CONFIDENCE_RANGE.min} to ${CONFIDENCE_RANGE.max}, such as 0.99`;
 export const isConfidence = (value: unknown): value is number =>
   typeof value === "number" && value >= CONFIDENCE_RANGE.min && value <= CONFIDENCE_RANGE.max;
-
-/** Released workers refuse a manifest with another key, so the confidence is the last line of its description. */
-const RECORDED = /(?:^|\n)Spot checks: confidence (0\.\d+)$/;
 
 /** How many checks a worker must pass for a confidence. A worker with fewer results has all of them checked. */
 export const checksFor = (confidence: number): number => Math.ceil(Math.log(1 - confidence) / Math.log(1 - ERROR_RATE));
@@ -48,16 +44,4 @@ export function requireConfidence(confidence: number | undefined, share?: number
   }
   if (isConfidence(confidence)) return;
   throw failure("ARGUMENT_INVALID", `confidence: ${confidence} is not ${CONFIDENCE_EXPECTED}.`);
-}
-
-/** The description of a job that every reader checks with a confidence. */
-export function describedWith(description: string, confidence: number | undefined): string {
-  if (confidence === undefined) return description;
-  return `${description}${description === "" ? "" : "\n"}Spot checks: confidence ${confidence}`;
-}
-
-/** The confidence that a job was posted with. */
-export function confidenceOf({ description }: Pick<JobManifest, "description">): number | undefined {
-  const recorded = Number(RECORDED.exec(description)?.[1]);
-  return isConfidence(recorded) ? recorded : undefined;
 }

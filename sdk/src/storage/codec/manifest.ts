@@ -1,8 +1,11 @@
 import { type Hex, toHex } from "@conun/vm";
 import { keccak, toBytes } from "@conun/vm/internal";
 import * as z from "zod/mini";
+import type { JobSpec } from "../../protocol/market.ts";
 import { parseCid } from "../cid.ts";
 import { storageError } from "../errors.ts";
+import { annotationFields } from "./annotations.ts";
+import { upgradeManifest } from "./earlier-versions.ts";
 import { checkJsonSize, listOf } from "./json.ts";
 
 /** Largest job manifest that is read. */
@@ -17,27 +20,26 @@ const stored = z.strictObject({ cid, size });
 
 export const MAX_LISTED = 1024;
 
-const jobManifestSchema = z
-  .strictObject({
-    kind: z.literal("conun/job"),
-    version: z.literal([1, 2]),
-    name: z.string().check(z.maxLength(200)),
-    description: z.string().check(z.maxLength(10_000)),
-    program: stored,
-    inputs: stored,
-    outputs: z.strictObject({ mediaType: z.string().check(z.maxLength(200)) }),
-    /** Further objects that are kept as long as the job, such as the layers of an image. */
-    blobs: z.optional(z.array(stored).check(z.maxLength(MAX_LISTED))),
-    /** Owners that are asked not to claim the job, in lower case. */
-    exclude: z.optional(z.array(z.string().check(z.regex(/^0x[0-9a-f]{40}$/))).check(z.maxLength(MAX_LISTED))),
-    /** The encrypted key of a private job: in base64, or as a stored object. */
-    envelope: z.optional(z.union([z.string().check(z.regex(/^[A-Za-z0-9+/]+={0,2}$/)), stored])),
-  })
-  .check(
-    z.refine((manifest) => manifest.version === versionFor(manifest), {
-      error: "the version must be 2 if there are blobs, exclude or envelope, and 1 otherwise",
-    }),
-  );
+const jobManifestSchema = z.strictObject({
+  kind: z.literal("conun/job"),
+  version: z.literal(3),
+  name: z.string().check(z.maxLength(200)),
+  description: z.string().check(z.maxLength(10_000)),
+  program: stored,
+  inputs: stored,
+  outputs: z.strictObject({
+    mediaType: z.string().check(z.maxLength(200)),
+    /** Set if a container task's output above the job's output limit is stored as files, instead of failing the task. */
+    storesFiles: z.optional(z.literal(true)),
+  }),
+  /** Further objects that are kept as long as the job, such as the layers of an image. */
+  blobs: z.optional(z.array(stored).check(z.maxLength(MAX_LISTED))),
+  /** Owners that are asked not to claim the job, in lower case. */
+  exclude: z.optional(z.array(z.string().check(z.regex(/^0x[0-9a-f]{40}$/))).check(z.maxLength(MAX_LISTED))),
+  /** The encrypted key of a private job: in base64, or as a stored object. */
+  envelope: z.optional(z.union([z.string().check(z.regex(/^[A-Za-z0-9+/]+={0,2}$/)), stored])),
+  ...annotationFields,
+});
 
 const inputsIndexSchema = z
   .strictObject({
@@ -54,33 +56,21 @@ const inputsIndexSchema = z
   );
 
 /** What a job is made of: `docs/design/formats.md`, section 7. */
-export type JobManifest = Omit<z.infer<typeof jobManifestSchema>, "version"> & {
-  /** Typed as in earlier releases, so that their callers compile. The value is 2 if one of the optional keys is present. */
-  version: 1;
-};
+export type JobManifest = z.infer<typeof jobManifestSchema>;
+/** The fields of a job manifest that its writer chooses. */
+export type ManifestFields = Omit<JobManifest, "kind" | "version">;
 /** Where a job's inputs are: `docs/design/formats.md`, section 7. */
 export type InputsIndex = z.infer<typeof inputsIndexSchema>;
 
-/** The latest version of the job manifest. */
-export const MANIFEST_VERSION = 2;
-
-function versionFor({ blobs, exclude, envelope }: Partial<Record<"blobs" | "exclude" | "envelope", unknown>>): 1 | 2 {
-  return (blobs ?? exclude ?? envelope) === undefined ? 1 : 2;
-}
-
-/** A job manifest in the lowest version that can hold its fields. Empty lists are left out. */
-export function jobManifest({
-  blobs,
-  exclude,
-  envelope,
-  ...fields
-}: Omit<JobManifest, "kind" | "version">): JobManifest {
-  const added = {
+/** A job manifest with these fields. Empty lists are left out. */
+export function jobManifest({ blobs, exclude, ...fields }: ManifestFields): JobManifest {
+  return {
+    ...fields,
+    kind: "conun/job",
+    version: 3,
     ...(blobs?.length ? { blobs: blobs.map(({ cid, size }) => ({ cid, size })) } : {}),
     ...(exclude?.length ? { exclude: exclude.map((owner) => owner.toLowerCase()) } : {}),
-    ...(envelope === undefined ? {} : { envelope }),
   };
-  return { ...fields, kind: "conun/job", version: versionFor(added) as 1, ...added };
 }
 
 /** CIDs of the objects that a manifest names directly. */
@@ -89,8 +79,8 @@ export function manifestObjects({ program, inputs, blobs = [], envelope }: JobMa
 }
 
 /** Bytes of a manifest, keys in the order of the format. Throws StorageError `STORAGE_BAD_INPUT`. */
-export function encodeJobManifest(manifest: JobManifest): Uint8Array {
-  const bytes = encode(check(jobManifestSchema, manifest, "job manifest", "STORAGE_BAD_INPUT"));
+export function encodeJobManifest(manifest: ManifestFields): Uint8Array {
+  const bytes = encode(check(jobManifestSchema, jobManifest(manifest), "job manifest", "STORAGE_BAD_INPUT"));
   if (bytes.length <= MAX_MANIFEST_BYTES) return bytes;
   const message = `The job manifest has ${bytes.length} bytes; the limit is ${MAX_MANIFEST_BYTES}.`;
   throw storageError("STORAGE_BAD_INPUT", message);
@@ -101,9 +91,15 @@ export function encodeInputsIndex(index: InputsIndex): Uint8Array {
   return encode(check(inputsIndexSchema, index, "inputs' index", "STORAGE_BAD_INPUT"));
 }
 
-/** A job manifest from its bytes, of untrusted origin. Throws StorageError `STORAGE_CORRUPT`. */
-export function decodeJobManifest(bytes: Uint8Array): JobManifest {
-  return check(jobManifestSchema, decode(bytes, MAX_MANIFEST_BYTES), "job manifest", "STORAGE_CORRUPT") as JobManifest;
+/**
+ * A job manifest from its bytes, of untrusted origin. One of an earlier version is converted.
+ *
+ * @param spec The job's. Without it, a converted manifest lacks `outputs.storesFiles`.
+ * @throws StorageError `STORAGE_CORRUPT`.
+ */
+export function decodeJobManifest(bytes: Uint8Array, spec?: Pick<JobSpec, "programId" | "limits">): JobManifest {
+  const value = upgradeManifest(decode(bytes, MAX_MANIFEST_BYTES), spec);
+  return check(jobManifestSchema, value, "job manifest", "STORAGE_CORRUPT");
 }
 
 /** An inputs' index from its bytes, of untrusted origin. Throws StorageError `STORAGE_CORRUPT`. */

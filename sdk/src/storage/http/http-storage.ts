@@ -82,7 +82,6 @@ const statusSchema = z.object({
   writes: z.optional(z.string()),
   relay: z.optional(z.boolean()),
   relayConfirms: z.optional(z.boolean()),
-  manifestVersion: z.optional(z.int()),
   quotaBytes: z.optional(z.number()),
   room: z.optional(z.object({})),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
@@ -219,7 +218,7 @@ class HttpStorage implements ServiceClient {
 
   async limits({ signal }: AbortOptions = {}): Promise<ServiceLimits> {
     const status = await this.#status(signal);
-    return { manifestVersion: status.manifestVersion ?? 1, quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
+    return { quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {

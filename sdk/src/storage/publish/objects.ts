@@ -1,11 +1,11 @@
 import { type Hex, toHex } from "@conun/vm";
 import { contentCid } from "../blocks/write-file.ts";
 import { LEAF_BYTES } from "../cid.ts";
-import { encodeJobManifest, type JobManifest, manifestDigest } from "../codec/manifest.ts";
+import { encodeJobManifest, type ManifestFields, manifestDigest } from "../codec/manifest.ts";
 import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/outputs-bundle.ts";
 import { StorageError, storageError } from "../errors.ts";
 import { buildManifestUri } from "../manifest-uri.ts";
-import type { AbortOptions, Content, PutOptions, Storage, Stored } from "../storage.ts";
+import type { Content, PutOptions, Storage, Stored } from "../storage.ts";
 
 /** Largest program that is stored or fetched unless the caller says otherwise. */
 export const MAX_PROGRAM_BYTES: number = 640 * 2 ** 20;
@@ -57,25 +57,13 @@ async function* told(bytes: Uint8Array, onRead: (bytes: number) => void): AsyncG
   }
 }
 
-/** Throws StorageError `STORAGE_DENIED` if a storage service is too old for jobs with this version of the manifest. */
-export async function requireManifestVersion(
-  version: number,
-  storage: Storage,
-  { signal }: AbortOptions = {},
-): Promise<void> {
-  if (version === 1 || ((await storage.limits?.({ signal }))?.manifestVersion ?? version) >= version) return;
-  const message = `The storage service is too old for container jobs and private jobs: it cannot read job manifests of version ${version}.`;
-  throw storageError("STORAGE_DENIED", message, undefined, "Upgrade the storage service, or use another one.");
-}
-
 /** Stores a job manifest. Throws StorageError, `STORAGE_BAD_INPUT` if it does not follow the format. */
 export async function publishJobManifest(
-  manifest: JobManifest,
+  manifest: ManifestFields,
   storage: Storage,
   options?: PutOptions,
 ): Promise<Published & { readonly digest: Hex }> {
   const bytes = encodeJobManifest(manifest);
-  await requireManifestVersion(manifest.version, storage, options);
   return { ...(await publish(bytes, storage, options)), digest: manifestDigest(bytes) };
 }
 

@@ -1,4 +1,5 @@
 import { type Hex, type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import type { JobSpec } from "../../protocol/market.ts";
 import { decodeJobManifest, type JobManifest, MAX_MANIFEST_BYTES, manifestDigest } from "../codec/manifest.ts";
 import { decodeOutputsBundle, leavesOf, outputsBundleSize, type TaskResult } from "../codec/outputs-bundle.ts";
 import { type Attempt, allFailed, StorageError, storageError } from "../errors.ts";
@@ -12,18 +13,19 @@ export type FetchOptions = Omit<GetOptions, "maxBytes">;
 /**
  * A job manifest by its URI.
  *
- * @param digest The manifest digest of the job's specification.
+ * @param job The job's specification, or only its manifest digest: see {@link decodeJobManifest}.
  * @throws StorageError, `STORAGE_WRONG_ROOT` if what it leads to has another digest.
  */
 export async function fetchJobManifest(
   uri: string | readonly string[],
-  digest: Hex,
+  job: JobSpec | Hex,
   storage: Storage,
   options: FetchOptions = {},
 ): Promise<JobManifest> {
+  const [digest, spec] = typeof job === "string" ? [job, undefined] : [job.manifestDigest, job];
   return fetchChecked("The job manifest", uri, storage, { ...options, maxBytes: MAX_MANIFEST_BYTES }, (bytes) => {
     if (manifestDigest(bytes) !== digest.toLowerCase()) throw wrong("The job manifest", digest);
-    return decodeJobManifest(bytes);
+    return decodeJobManifest(bytes, spec);
   });
 }
 

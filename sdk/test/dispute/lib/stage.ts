@@ -373,8 +373,6 @@ async function publishJob(storage: Storage, program: Uint8Array, regions: readon
   const { index } = inputs;
   return publishJobManifest(
     {
-      kind: "conun/job",
-      version: 1,
       name: "teller",
       description: "",
       program: await publishProgram(program, storage),

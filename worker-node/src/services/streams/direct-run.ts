@@ -79,12 +79,15 @@ export class DirectRun {
   }
 
   /** Whether its outcome is that of a job's task. Committing to any other could cost stake. */
-  answers({ programId, input, limits }: Task): boolean {
+  answers({ programId, executable, input, limits }: Task): boolean {
     const own = this.#task;
     const { outcome } = this.ended ?? {};
     const fitsSteps =
       limits.steps === own.limits.steps || (outcome?.kind === "halted" && outcome.steps <= limits.steps);
-    const hasSameSpace = limits.pages === own.limits.pages && limits.outputBytes === own.limits.outputBytes;
+    const hasSameSpace =
+      limits.pages === own.limits.pages &&
+      limits.outputBytes === own.limits.outputBytes &&
+      executable?.storesFiles === own.executable.storesFiles;
     return programId === own.programId && fitsSteps && hasSameSpace && Buffer.compare(input, own.input) === 0;
   }
 

@@ -60,7 +60,7 @@ export class Confirmations extends Component<ConfirmationsParts> implements Serv
     const [own] = (await results.leaves(reveal)) ?? [];
     if (own === undefined) return;
     const storage = storages.reader(providers);
-    const checked = await readCheckedResults(manifest.description, own.taskIndex, { storage, providers }, signal);
+    const checked = await readCheckedResults(manifest, own.taskIndex, { storage, providers }, signal);
     for (const { jobId, task } of checked.slice(0, MAX_COMPARED)) {
       const other = market.job(jobId);
       const batch = other?.batches.get(BigInt(task));

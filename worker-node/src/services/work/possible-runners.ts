@@ -66,7 +66,7 @@ export class PossibleRunners extends Component<Pick<Shared, "account" | "client"
     return remembered(this.#confirmations, job, async () => {
       if (manifest.exclude === undefined) return false;
       const storage = storages.reader(providers);
-      return (await readCheckedResults(manifest.description, 0, { storage, providers }, signal)).length > 0;
+      return (await readCheckedResults(manifest, 0, { storage, providers }, signal)).length > 0;
     });
   }
 }

@@ -3,6 +3,7 @@ import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, 
 import type { LoadOptions } from "@conun/sdk/internal";
 import { mayHaveSegments, steadyNow, totalSteps } from "@conun/sdk/internal";
 import { keeperOf, lotteryBlocksOf, ORDINARY_STEPS } from "@conun/sdk/protocol";
+import type { JobManifest } from "@conun/sdk/storage";
 import { isResumable } from "@conun/vm/internal";
 import PQueue from "p-queue";
 import { Newcomers } from "../../chain/newcomers.ts";
@@ -115,7 +116,7 @@ export class Preparer extends Component<
     readonly pace: Pick<JobPace, "steps">;
     readonly isLeasable: (job: JobView) => boolean;
     /** Undefined for a job that seals no tasks of a stream. */
-    readonly sealedTasksIn: (spec: JobSpec, description: string) => JobView["sealed"];
+    readonly sealedTasksIn: (spec: JobSpec, labels: Pick<JobManifest, "seal">) => JobView["sealed"];
   }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
@@ -398,7 +399,7 @@ export class Preparer extends Component<
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
     market.annotate(job.id, {
-      sealed: this.parts.sealedTasksIn(spec, (material.privateJob?.labels ?? material.manifest).description),
+      sealed: this.parts.sealedTasksIn(spec, material.privateJob?.labels ?? material.manifest),
     });
     const hasLottery = lotteryBlocksOf(spec, await account.parameters()) > 0;
     const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork), hasLottery);
@@ -418,7 +419,7 @@ export class Preparer extends Component<
     const { capacity, directory } = this.parts;
     const needs = needsOf(spec, executable.traits);
     if (needs === undefined || !directory.isTrusted) return needs;
-    return needsInTrustedLab(needs, (privateJob?.labels ?? manifest).description, capacity());
+    return needsInTrustedLab(needs, privateJob?.labels ?? manifest, capacity());
   }
 
   /** Times a job by a slice of one task. A segment of a program that was timed before needs neither a run nor its input. */

@@ -14,7 +14,7 @@ import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
 import { uploadOptionsOf } from "../../program/upload-options.ts";
 import { inputWarnings } from "../expectations/inputs.ts";
-import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
+import { type CommandOptions, mountsIn, wordsIn } from "../placeholders/command.ts";
 import { fileWarnings } from "../placeholders/file-notes.ts";
 import { type Filled, fillPlaceholders } from "../placeholders/fill.ts";
 import { hidesFailures, PIPE_WARNING } from "../placeholders/pipes.ts";
@@ -82,8 +82,8 @@ function programFor({ command, mounts }: Filled, { bytes }: LoadedProgram, optio
   const typed = options.command?.length ?? 0;
   // The image's builder may have put a launcher before the user's words.
   const launcher = program.command.slice(0, program.command.length - typed);
-  const environment = { ...program.environment, ...(command.length < typed && { [PARTIAL_COMMAND]: "1" }) };
-  return encodeContainerProgram({ ...program, command: [...launcher, ...command], environment });
+  const partial = command.length < typed && ({ hasPartialCommand: true } as const);
+  return encodeContainerProgram({ ...program, command: [...launcher, ...command], ...partial });
 }
 
 function mountNotes({ traits: { mounts = [] } }: LoadedProgram, options: CommandOptions): string[] {

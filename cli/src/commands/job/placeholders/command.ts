@@ -8,9 +8,6 @@ export interface CommandOptions extends ContainerOptions, UploadFlags {
   readonly placeholders?: boolean | undefined;
 }
 
-/** A variable of a program whose command continues in its tasks' arguments, so that no other command fits those tasks. */
-export const PARTIAL_COMMAND = "CONUN_PLACEHOLDERS";
-
 const MOUNTED_PATH = /(?:^|[\s=,:@<("']|(?:^|\s)-[A-Za-z])\/mnt\/([A-Za-z0-9][\w.-]*)(?![\w.{$*?[-])/g;
 
 export const wordsIn = ({ command = [], arg = [] }: CommandOptions): readonly string[] => [...command, ...arg];

@@ -1,7 +1,7 @@
 import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
 import type { Rates } from "@conun/sdk/internal";
 import { CHECKED_SHARE, threadHoursText } from "@conun/sdk/internal";
-import { describeTimeLimit, OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
+import { describeTimeLimit } from "@conun/sdk/internal/node";
 import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
@@ -12,7 +12,7 @@ import { count, mibText, pairs, type Row } from "../../../output/output.ts";
 import { verificationText } from "../results/guarantee.ts";
 import { type Checking, startUpText, taskTimeText } from "./plan-lines.ts";
 
-export type PoolPlan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
+export type PoolPlan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers" | "storesFiles"> &
   Partial<Pick<Estimate, "guarantee">> &
   Checking &
   ProgramKind;
@@ -42,11 +42,10 @@ export function checksText({ spec, check, isDeterministic }: PoolPlan, { directo
     : "results are spot-checked";
 }
 
-export function limitsText(spec: PoolPlan["spec"]): string {
+export function limitsText({ spec, storesFiles }: PoolPlan): string {
   const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
   const outputBytes = Number(taskLimitsOf(spec).outputBytes);
-  const output =
-    outputBytes === OPEN_OUTPUT_LIMIT ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
+  const output = storesFiles ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
   return `${memory} of memory and ${output}`;
 }
 
@@ -95,7 +94,7 @@ export function poolPlan(
       ];
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
-    ["limits", `${limitsText(spec)} per task`],
+    ["limits", `${limitsText(plan)} per task`],
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ...terms,
     ["encrypted to", readers && `you and the workers of ${readers}`],

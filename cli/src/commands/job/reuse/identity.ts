@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import type { LoadedProgram } from "@conun/sdk";
 import type { TaskInput } from "@conun/sdk/internal";
-import { toTask } from "@conun/sdk/internal/request";
+import { identifyingForm, toTask } from "@conun/sdk/internal/request";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { deriveSeed } from "@conun/sdk/storage";
 import type { TaskInput as Task } from "@conun/vm";
@@ -25,11 +25,12 @@ export function programIdentity({ id, name, bytes, traits }: LoadedProgram, opti
   const { resolver = "proofs", replicas = resolver === "votes" ? 2 : 1, confidence } = estimateOptions(options);
   const guarantee = [options.private === true, resolver, replicas, ...(confidence === undefined ? [] : [confidence])];
   if (traits.isDeterministic) return digestOf([guarantee, id, name]);
-  const { platform, config, layers, command, environment } = decodeContainerProgram(bytes);
+  const program = decodeContainerProgram(bytes);
+  const { platform, config, layers, command } = program;
+  // The GPU toolkit follows from the image.
+  const { environment } = identifyingForm({ ...program, gpuToolkit: undefined });
   const image = [config, ...layers].map(({ digest }) => digest);
-  // These two follow from the image, and earlier releases derived them from fewer images.
-  const { CONUN_CUDA: _cuda, CONUN_ROCM: _rocm, ...variables } = environment;
-  return withProcessors(digestOf([guarantee, platform, image, command, variables, traits.mounts ?? []]), bytes);
+  return withProcessors(digestOf([guarantee, platform, image, command, environment, traits.mounts ?? []]), bytes);
 }
 
 export const withoutProcessors = (identity: string): string => identity.replace(/ .*/, "");

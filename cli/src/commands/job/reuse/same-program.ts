@@ -1,5 +1,6 @@
 /** Decides whether a recorded result was computed by a command's program. */
 import type { JobId, LoadedProgram } from "@conun/sdk";
+import { isIdOf } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import type { CommandIdentity, Entry, FolderState, Run } from "../record/folder-state.ts";
 import { readRecord } from "../record/record.ts";
@@ -19,7 +20,7 @@ export async function sameProgramTest(
   const unrecorded = withoutProcessors(command.program);
   const hadProcessors = async (id: string): Promise<boolean> => {
     const job = await conun.attach(id as JobId, { signal });
-    if (job.spec.programId === program.id) return true;
+    if (isIdOf(program, job.spec.programId)) return true;
     return withProcessors(unrecorded, await job.program({ signal })) === command.program;
   };
   const isConfirmed = async ({ id, command: earlier }: Run): Promise<boolean> => {

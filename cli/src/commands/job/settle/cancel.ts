@@ -90,7 +90,7 @@ async function cancelStream(context: Context, conun: Pick<Conun, "attach">, job:
 /** A seal pays for work that is done, so its workers get a moment to take it up. */
 async function awaitSealed(job: Job, given: AbortSignal): Promise<void> {
   const signal = AbortSignal.any([given, AbortSignal.timeout(SEAL_WAIT_MS)]);
-  if (sealedTasksIn(job.spec, (await job.manifest({ signal })).description) === undefined) return;
+  if (sealedTasksIn(job.spec, await job.manifest({ signal })) === undefined) return;
   await job.wait({ signal, until: ({ waiting, closed }) => closed || waiting === 0 });
 }
 

@@ -3,7 +3,7 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { ConunError, type LoadedProgram } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
-import { idOf, type PostingStore, type StoredPosting } from "@conun/sdk/internal/request";
+import { idOf, type PostingStore, type StoredPosting, workIdOf } from "@conun/sdk/internal/request";
 import { type Conun, conunPaths } from "@conun/sdk/node";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import type { Seed } from "../record/seed.ts";
@@ -13,14 +13,16 @@ const BIGINT = /^\d+n$/;
 
 /** All that makes a command the same. */
 export interface PostingCommand {
-  readonly program: Pick<LoadedProgram, "id" | "name">;
+  readonly program: Pick<LoadedProgram, "id" | "name" | "bytes">;
   readonly inputs: { readonly place: string };
   readonly options: JobOptions;
   readonly out: string | undefined;
 }
 
 export function commandOf({ program, inputs, options, out }: PostingCommand): unknown[] {
-  return [program.id, program.name, inputs.place, out === undefined ? null : resolve(out), estimateOptions(options)];
+  // A retry inherits this setting from its job, so it is no part of the command.
+  const settings = estimateOptions({ ...options, likeStoresFiles: undefined });
+  return [workIdOf(program), program.name, inputs.place, out === undefined ? null : resolve(out), settings];
 }
 
 function nameOf({ chainId, deployment, address }: Conun["client"], command: PostingCommand): string {

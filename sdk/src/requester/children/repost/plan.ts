@@ -2,9 +2,8 @@ import { max, min } from "../../../protocol/amounts.ts";
 import type { MapOptions } from "../../options.ts";
 import { TIME_LIMIT, tasksAtLimit } from "../../plan/unmeasured.ts";
 import type { JobView } from "../../types/job-view.ts";
-import { confidenceOf } from "../../verify/confidence.ts";
 import type { Connection } from "../connection.ts";
-import { sameName, sameSettings } from "../same.ts";
+import { sameSettings } from "../same.ts";
 import { type CutTasks, thatEnd } from "./measure.ts";
 
 /** What is to be posted again. */
@@ -29,9 +28,9 @@ export async function planRepost(
   order: RepostOrder,
   given: MapOptions,
 ): Promise<RepostPlan | undefined> {
-  const confidence = given.confidence ?? confidenceOf(await job.manifest({ signal: given.signal }));
-  const name = given.name ?? (await sameName(job, given.signal));
-  const options = sameSettings(job.spec, { ...given, confidence, name });
+  const manifest = await job.manifest({ signal: given.signal });
+  const { confidence = manifest.confidence, name = manifest.name } = given;
+  const options = sameSettings(job.spec, { ...given, confidence, name }, manifest.outputs.storesFiles);
   const { onRepost } = options;
   if (order.program.traits.stepsPerSecond !== undefined) return planMoreTime(conun, job, order, options);
   onRepost?.({ kind: "measuring", tasks: order.tasks });
