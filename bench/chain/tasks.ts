@@ -10,9 +10,9 @@ export const PRIMES = at("examples", "primes", "primes.wasm");
 /** So many tasks, a line each. */
 export const lines = (count: number): string => Array.from({ length: count }, (_, i) => `${i + 1}\n`).join("");
 
-/** Runs `conun job map` as a user does. Throws Error with what it said if it fails. @returns what it printed. */
+/** Runs `conun job map` until its results are final. Throws Error with what it said if it fails. @returns what it printed. */
 export async function map(person: Person, args: readonly string[], input: string): Promise<string> {
-  const { code, out, log } = await person.conun(["job", "map", ...args, "--yes"], input);
+  const { code, out, log } = await person.conun(["job", "map", ...args, "--final", "--yes"], input);
   if (code !== 0) throw new Error(`conun job map ${args.join(" ")} ended with ${code}:\n${log}`);
   return out;
 }

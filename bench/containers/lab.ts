@@ -40,7 +40,7 @@ export async function map(
   const [from, out] = [join(place, "inputs"), join(place, "out")];
   await mkdir(from);
   await Promise.all(inputs.map((input, index) => writeFile(join(from, `${index}`), input)));
-  const options = ["--pool", "lab", "--out", out, "--check", "0", "--early", "--yes"];
+  const options = ["--pool", "lab", "--out", out, "--check", "0", "--yes"];
   const args = ["job", "map", ...job.program, from, ...options, ...(job.command ? ["--", ...job.command] : [])];
 
   const began = performance.now();

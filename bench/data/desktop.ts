@@ -38,7 +38,7 @@ export async function withDesktop<T>(signal: AbortSignal, work: (desktop: OneDes
   const worker = await lab.desktop("desktop", await lab.invite("desktops --worker --machines 1"));
   const user = await lab.user("student");
   const image = await testImage(join(lab.server.folder, "image"), ["sh", "cat", "head", "seq", "cksum"]);
-  const command = ["conun", "job", "map", "--image", image, "--yes"];
+  const command = ["conun", "job", "map", "--image", image, "--final", "--yes"];
   const map = (inputs: string, script: string, ...options: string[]): Program =>
     user.start([...command, inputs, "--out", `${inputs}-out`, ...options, "--", "sh", "-c", script]);
   const postedTasks = async (): Promise<number> => {

@@ -31,7 +31,7 @@ async function measure({ lab }: StaffedLab, log: BenchContext["log"]): Promise<R
   }, 2000);
   for (let run = 0; run < RUNS; run++) {
     for (const [folder, seconds] of Object.entries(times)) {
-      const { out } = await user.run(`conun job run train.py --native --arg ${folder} --yes --early`, {
+      const { out } = await user.run(`conun job run train.py --native --arg ${folder} --yes`, {
         input: `${run}`,
       });
       seconds.push(Number(out));

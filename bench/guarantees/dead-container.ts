@@ -33,7 +33,7 @@ async function map({ market, image, signal, log }: Lab): Promise<void> {
   const out = join(folder, "out");
   await writeFile(deployment, JSON.stringify(market.deployment));
   const network = ["--rpc", market.node.url, "--deployment", deployment, "--storage", market.storage.url];
-  const job = ["--image", image, "--pool", `${POOL}`, "--lines", "-", "--out", out, "--yes"];
+  const job = ["--image", image, "--pool", `${POOL}`, "--lines", "-", "--out", out, "--final", "--yes"];
   const args = ["job", "map", ...network, ...job, "--", "sh", "-c", `sleep ${TASK_SECONDS}; cat`];
   const env = { ...process.env, CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
   const running = promisify(execFile)(at("bin", "conun"), args, { env, signal });

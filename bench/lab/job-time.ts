@@ -66,7 +66,9 @@ async function inLab(
   { signal, log }: BenchContext,
 ): Promise<number[]> {
   const user = await lab.user("student");
-  await user.run(mapCommand("sleep 5", "--out", "first"), { input: numberLines(CASE.workers * CASE.threads) });
+  await user.run(mapCommand("sleep 5", "--final", "--out", "first"), {
+    input: numberLines(CASE.workers * CASE.threads),
+  });
   const times: number[] = [];
   for (let run = 0; run < runs; run++) {
     const out = `out-${run}`;
@@ -74,7 +76,7 @@ async function inLab(
     const kill =
       shape.kills && sleep(KILL_SECONDS * 1000, undefined, { signal }).then(() => workers[0]?.signal("SIGKILL"));
     const mount = shape.secondsByWorker ? ["--mount", "machine"] : [];
-    const command = mapCommand(scriptOf(shape, "$(cat /mnt/machine/seconds)"), ...mount, "--early", "--out", out);
+    const command = mapCommand(scriptOf(shape, "$(cat /mnt/machine/seconds)"), ...mount, "--out", out);
     const [ended] = await Promise.all([user.run(command, { input: numberLines(shape.tasks) }), kill]);
     times.push((performance.now() - began) / 1000);
     log(ended.log + ended.out);

@@ -23,7 +23,7 @@ async function measure(staffed: StaffedLab): Promise<CpuSeconds[]> {
   const user = await staffed.lab.user("student");
   let jobs = 0;
   const afterJob = async (script: string, tasks: number): Promise<CpuSeconds> => {
-    await user.run(staffed.mapCommand(script, "--early", "--out", `out-${jobs++}`), { input: numberLines(tasks) });
+    await user.run(staffed.mapCommand(script, "--out", `out-${jobs++}`), { input: numberLines(tasks) });
     return usedSoFar(staffed);
   };
   // This brings the image to every worker.

@@ -26,7 +26,7 @@ export async function job({ hosts: [host, , payer], path, conun, context }: Memb
   host.start("--no-index", "--workers", "2");
   await host.process.line();
 
-  const who = ["--network", payer.url, "--wallet", wallet, "--password-file", password, "--yes", "--early"];
+  const who = ["--network", payer.url, "--wallet", wallet, "--password-file", password, "--yes"];
   const shown: number[] = [];
   for (let run = 0; run < RUNS; run++) {
     const began = performance.now();

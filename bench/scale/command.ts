@@ -47,7 +47,7 @@ export async function mapWaitingTasks(
   const names = durations.map((_, task) => `${requester.address.slice(2, 8)}-${task}`);
   const inputs = durations.map((ms, task) => inputOf(`${names[task]}`, ms));
   const out = join(folder, "results");
-  const args = [...mapArguments(services, requester, folder, inputs), "--out", out, "--early"];
+  const args = [...mapArguments(services, requester, folder, inputs), "--out", out];
   const began = Date.now();
   const code = await run(args, { runtime: waitingRuntime(LOCAL_THREADS) });
   const seconds = (Date.now() - began) / 1000;

@@ -61,7 +61,7 @@ export async function openStage({ args, signal, log }: BenchContext): Promise<St
   let runs = 0;
   const job = async (): Promise<number> => {
     const began = performance.now();
-    const words = ["job", "run", at("examples", "primes", "primes.wasm"), "--input", "-", ...who];
+    const words = ["job", "run", at("examples", "primes", "primes.wasm"), "--input", "-", "--final", ...who];
     const options = { name: "job", folder: path, env, input: `${1_000_000 + runs++}` };
     const command = startCommand(at("bin", "conun"), words, options);
     const interrupt = (): void => command.signal("SIGKILL");

@@ -69,7 +69,7 @@ describe("work that is run again", function () {
     const posted = await command("job", "map", path("arguments.wasm"), path("tasks.json"), ...untaken);
     const { jobId } = JSON.parse(posted.stdout) as { jobId: string };
     await command("job", "cancel", jobId);
-    const { code, stderr } = await command("job", "retry", jobId, "--memory", "64", "--early", "--out", path("late"));
+    const { code, stderr } = await command("job", "retry", jobId, "--memory", "64", "--out", path("late"));
     expect(code, stderr).to.equal(exitCode.ok);
     expect((await text("late", "0.out")).split("\0")).to.deep.equal(["arguments.wasm", "a", "1", ""]);
   });

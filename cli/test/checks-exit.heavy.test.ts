@@ -9,7 +9,7 @@ describe("a map whose requester exits before the results are final", function ()
 
   it("who goes when it is told to has its files, and its money comes back by itself", async () => {
     const before = await conun().balance();
-    const child = map("left", "--votes", "--replicas", "1", "--window", "3600"); // forgers leave votes alone
+    const child = map("left", "--votes", "--replicas", "1", "--window", "3600", "--final"); // forgers leave votes alone
     let said = "";
     child.stderr?.on("data", (piece: Buffer) => {
       said += piece.toString();

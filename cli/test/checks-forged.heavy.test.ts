@@ -7,7 +7,7 @@ import { endOf } from "./lib/network.ts";
 describe("a map that only a liar works for", function () {
   this.timeout(400_000);
   const { start, map, files, jobIn, network } = onNetwork(0, 1);
-  const SLOW = ["--window", "3600", "--batch-size", "20", "--early"];
+  const SLOW = ["--window", "3600", "--batch-size", "20"];
 
   it("its files are right, no coin is spent where that is forbidden, and audit-job refutes all", async () => {
     const { code, stdout, stderr } = await endOf(map("thrifty", ...SLOW, "--max-coins", "0"));
@@ -27,7 +27,7 @@ describe("a map that only a liar works for", function () {
 
     // The job is closed, so nobody else computes them.
     await writeFile(network().path("thrifty", "39.out"), "a lie that was not found then");
-    const get = () => endOf(start("job", "get", job.id, "--out", network().path("thrifty")));
+    const get = () => endOf(start("job", "get", job.id, "--final", "--out", network().path("thrifty")));
     expect((await get()).stderr, "the folder's record shows an edit").to.contain("OUTPUT_EXISTS");
     // Folders from 0.1.0 have no record.
     await rm(network().path("thrifty", ".conun-results"), { recursive: true });

@@ -11,11 +11,11 @@ describe("a map with one liar among three workers", function () {
   this.timeout(400_000);
   const { map, files, jobIn, network } = onNetwork(2, 1, TASKS);
 
-  it("forty tasks, no option: every file is right and final, and the liar is named wherever it has answered", async () => {
+  it("forty tasks, default checks: every file is right and final, and the liar is named wherever it has answered", async () => {
     const [liar] = network().forgers as [Address];
     // A lottery says who works.
     for (let [round, hasLied] = [0, false]; round < 3 && !hasLied; round++) {
-      const { code, stderr } = await endOf(map(`plain-${round}`));
+      const { code, stderr } = await endOf(map(`plain-${round}`, "--final"));
       expect(code, stderr).to.equal(0);
       expect(await files(`plain-${round}`)).to.deep.equal({ texts: RIGHT, isMarked: false });
       const { batches, closed } = await (await jobIn(stderr)).state();

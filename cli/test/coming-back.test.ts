@@ -41,9 +41,9 @@ describe("leaving a job and coming back to it", function () {
     const { id } = await run(...untaken);
     expect((await run(...untaken)).id).to.equal(id);
     await command("job", "cancel", id);
-    const delivered = await run("--early");
+    const delivered = await run();
     expect(delivered.stdout).to.equal("25\n");
-    expect((await run("--early")).id).to.not.equal(delivered.id);
+    expect((await run()).id).to.not.equal(delivered.id);
   });
 
   it("who goes when it is offered reads no error, and gets the table that it hears of", async () => {
@@ -59,6 +59,7 @@ describe("leaving a job and coming back to it", function () {
       "--out",
       path("counts"),
       "--verbose",
+      "--final",
     ];
     const child = network.start("src/main.ts", map);
     const ended = once(child, "close");
@@ -79,7 +80,7 @@ describe("leaving a job and coming back to it", function () {
 
     const [, id = ""] = /in one table: .*job get (\w+) --out \S+counts --join results\.csv/.exec(said) ?? [];
     expect(await stateOf(id), said).to.equal("not final");
-    const join = (name: string) => command("job", "get", id, "--early", "--out", path("counts"), "--join", path(name));
+    const join = (name: string) => command("job", "get", id, "--out", path("counts"), "--join", path(name));
     const joined = await join("results.csv");
     expect(joined.code, joined.stderr).to.equal(exitCode.ok);
     expect(await readFile(path("results.csv"), "utf8")).to.equal("\uFEFFlimit,result,status\n10,4,ok\n1000,168,ok\n");
@@ -88,19 +89,34 @@ describe("leaving a job and coming back to it", function () {
     expect((await join("other.csv")).stderr).to.contain("they have changed since");
   });
 
-  it("on a terminal the command returns once the results are checked, with a summary", async () => {
-    await writeFile(path("few"), Array.from({ length: 12 }, (_, task) => 1000 + task).join("\n"));
-    const map = ["job", "map", PRIMES, "--lines", path("few"), "--window", "3600", "--yes", "--out", path("few-out")];
-    const terminals = [process.stdout, process.stderr].map((stream) => [stream, stream.isTTY]);
-    for (const [stream] of terminals) stream.isTTY = true;
-    const { code, stdout, stderr } = await command(...map, "--check", "1").finally(() => {
-      for (const [stream, isTTY] of terminals) stream.isTTY = isTTY;
+  for (const [where, isTerminal] of [
+    ["on a terminal", true],
+    ["with redirected output", false],
+  ] as const) {
+    it(`${where} the command returns once the results are checked, with a summary`, async () => {
+      await writeFile(path("few"), Array.from({ length: 12 }, (_, task) => 1000 + task).join("\n"));
+      const map = ["job", "map", PRIMES, "--lines", path("few"), "--window", "3600", "--yes", "--out", path(where)];
+      const terminals = [process.stdout, process.stderr].map((stream) => [stream, stream.isTTY]);
+      for (const [stream] of terminals) stream.isTTY = isTerminal;
+      const { code, stdout, stderr } = await command(...map, "--check", "1").finally(() => {
+        for (const [stream, isTTY] of terminals) stream.isTTY = isTTY;
+      });
+      expect(code, stderr).to.equal(0);
+      expect(stderr).to.match(/settles automatically by .*; nothing more is needed/);
+      expect(stdout).to.match(
+        /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nguarantee +fraud proofs; public\nchecked .*\nassurance +Every result was checked\. .*\ncost +about .*\nfinal by/,
+      );
     });
-    expect(code, stderr).to.equal(0);
-    expect(stderr).to.match(/settles automatically by .*; nothing more is needed/);
-    expect(stdout).to.match(
-      /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nguarantee +fraud proofs; public\nchecked .*\nassurance +Every result was checked\. .*\ncost +about .*\nfinal by/,
-    );
+  }
+
+  it("the JSON of `job run` says that its result is not final yet, and until when", async () => {
+    await writeFile(path("open"), "1000");
+    const run = ["job", "run", PRIMES, "--input", path("open"), "--window", "3600", "--output", "json"];
+    const { code, stdout, stderr } = await command(...run);
+    expect(code, stderr).to.equal(exitCode.ok);
+    const result = JSON.parse(stdout);
+    expect(result).to.include({ ok: true, final: false }).and.not.to.have.property("refunded");
+    expect(result.windowEnd).to.be.above(Date.now() / 1000 + 1800);
   });
 
   it("`job get` adds the rest of the agreed budget to a job that was left on its starter budget", async () => {
@@ -111,7 +127,7 @@ describe("leaving a job and coming back to it", function () {
     await mkdir(path("data", "jobs"), { recursive: true });
     const record = JSON.stringify({ version: 1, budget: String(spec.budget) });
     await writeFile(path("data", "jobs", `${job.id}.record.json`), record);
-    const { code, stderr } = await command("job", "get", job.id, "--early", "--out", path("topped-up"));
+    const { code, stderr } = await command("job", "get", job.id, "--out", path("topped-up"));
     expect(code, stderr).to.equal(exitCode.ok);
     expect(await readFile(path("topped-up", "1.out"), "utf8")).to.equal("8\n");
     expect((await job.state()).funded).to.equal(spec.budget);
@@ -185,7 +201,7 @@ describe("leaving a job and coming back to it", function () {
     expect(await readFile(path(foreign.id, "0.out"), "utf8")).to.equal("4\n");
 
     expect((await get(ours.id)).stderr).to.contain("PASSWORD_MISSING");
-    expect((await get(ours.id, "--password-file", path("password"))).stdout).to.contain("refunded");
+    expect((await get(ours.id, "--final", "--password-file", path("password"))).stdout).to.contain("refunded");
   });
 
   it("`status` says why a job waits, and a retry is listed under its job but a stranger's is not", async () => {

@@ -66,17 +66,17 @@ describe("a job with a confidence", function () {
   it("is planned with its cost, and checked with it by a machine that has no record of the job", async () => {
     const { value, stderr } = await json(...(await map("--confidence", "0.9", "--no-wait", "--key", "sure")));
     expect(stderr).to.match(new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker, at no cost`));
-    const { stdout } = await commandIn("other")("job", "get", value.jobId, "--out", path("sure"), "--early");
+    const { stdout } = await commandIn("other")("job", "get", value.jobId, "--out", path("sure"));
     expect(stdout).to.match(new RegExp(`assurance +${REACHED} (No audit was drawn|Audits: 0 of \\d+ answered)`));
     const raised = await command(...(await map("--confidence", "0.99", "--no-wait", "--key", "sure")));
     expect(raised.stderr).to.match(/KEY_REUSED.*not posted with a confidence of 0.99/);
   });
 
   it("is 0.99 by default, and can be changed afterwards", async () => {
-    const { value } = await json(...(await map("--out", path("plain"), "--early")));
+    const { value } = await json(...(await map("--out", path("plain"))));
     expect(value.assurance).to.include({ confidence: 0.99, isTargeted: true });
     expect(value.audits).to.include({ answered: 0 });
-    const get = (...options) => json("job", "get", value.jobId, "--out", path("plain"), "--early", ...options);
+    const get = (...options) => json("job", "get", value.jobId, "--out", path("plain"), ...options);
     expect((await get("--confidence", "0.9")).value.assurance).to.include({ message: REACHED });
     expect((await get("--check", "0")).value.assurance).to.include({ errorRate: 1 });
   });
@@ -84,7 +84,7 @@ describe("a job with a confidence", function () {
   it("is inherited by a retry", async () => {
     const failing = ["job", "map", PRIMES, "--lines", await lines("10", "x"), "--confidence", "0.9"];
     const { value } = await json(...failing, "--yes", "--no-wait");
-    const again = ["--failed", "--allow-failures", "--yes", "--early", "--out", path("again")];
+    const again = ["--failed", "--allow-failures", "--yes", "--out", path("again")];
     const { stderr } = await command("job", "retry", value.jobId, ...again);
     const retry = /posting 1 of 2 tasks again[\s\S]*^job (0x\w+)/m.exec(stderr)?.[1];
     expect(retry, stderr).to.be.a("string");
@@ -105,7 +105,7 @@ describe("a job with a confidence", function () {
   it("has a second owner repeat slow tasks, unless the checks are to be local", async () => {
     const [bob] = await market.staff({ name: "bob", proofs: STAKE });
     const slow = await lines(...Array.from({ length: 24 }, (_, task) => inputOf(`slow-${task}`, 1_000)));
-    const command = ["job", "map", PRIMES, "--lines", slow, "--yes", "--early"];
+    const command = ["job", "map", PRIMES, "--lines", slow, "--yes"];
     const { value, stderr } = await json(...command, "--out", path("audited"));
     const local = await json(...command, "--out", path("local"), "--confidence", "0.99");
     await bob.stop();
@@ -142,7 +142,7 @@ describe("a job with a confidence", function () {
     });
 
     it("ends entirely right if its requester waits", async () => {
-      const { stderr } = await post("--out", path("waiting"), "--early");
+      const { stderr } = await post("--out", path("waiting"));
       expect(stderr).to.include("returned wrong results");
       // The forger never answers.
       expect(stderr.match(/^All results are checked\. .* does not answer loses at \d/gm), stderr).to.have.length(1);
@@ -152,7 +152,7 @@ describe("a job with a confidence", function () {
     it("tells a program that reads its stream when only a dispute is left", async () => {
       await mallory.stop();
       await market.staff({ name: "trudy", proofs: STAKE, fault: "forges-a-tenth" });
-      const argv = ["job", "map", PRIMES, "--lines", await lines(...limits), "--yes", "--early", "--stream"];
+      const argv = ["job", "map", PRIMES, "--lines", await lines(...limits), "--yes", "--stream"];
       const program = startIn("data", argv);
       program.openInput();
       expect(await program.ended, program.log).to.equal(0);
@@ -161,6 +161,9 @@ describe("a job with a confidence", function () {
       const results = before.map((line) => JSON.parse(line)).filter(({ event }) => event === "result");
       const printed = results.sort((a, b) => a.index - b.index).map(({ stdoutBase64 }) => atob(stdoutBase64));
       expect(printed).to.deep.equal(primes);
+      expect(JSON.parse(events.at(-1)))
+        .to.include({ event: "done" })
+        .and.to.include.keys("final", "windowEnd");
     });
   });
 });

@@ -240,10 +240,10 @@ describe("conun audit-job and conun dispute", function () {
     );
     expect(refuted.stderr)
       .to.include(`before ${timeText(releaseAt)}`)
-      .and.to.include(`job get ${jobId}`);
+      .and.to.include(`job get ${jobId} --final`);
     // The job is somebody else's.
     const worker = await stage.redo(wrong, storage.storage);
-    const getting = run("job", "get", jobId, "--out", folder.path("redone"));
+    const getting = run("job", "get", jobId, "--final", "--out", folder.path("redone"));
     await settle(worker, { spec: wrong.spec, batches: [0n] });
     const got = await getting;
     expect(got.json, got.stderr).to.include({ ok: true, written: 3 });

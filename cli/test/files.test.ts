@@ -105,7 +105,7 @@ describe("the files that commands upload and write", function () {
     const { stdout, stderr } = await shell(
       `mkdir in && echo 1 >in/a && echo 2 >in/b
        mount -t tmpfs -o size=128k none disk && head -c 65536 /dev/zero >disk/filler
-       map() { "$@" job map "$LANDSCAPE" in --out disk/out --join disk/all.csv --yes --early; }
+       map() { "$@" job map "$LANDSCAPE" in --out disk/out --join disk/all.csv --yes; }
        map "$@" 2>first.log; echo "exit $?"; cp -r disk/out partial
        rm disk/filler
        map "$@" >/dev/null 2>second.log; echo "exit $?"; cp -r disk copy`,
@@ -132,8 +132,8 @@ describe("the files that commands upload and write", function () {
     await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
     const host = `127.0.0.1:${server.address().port}`;
     const { code, stdout, stderr } = await shell(`echo 1 >one.txt; set -e
-      "$@" job run http://kim:hunter2@${host}/a.wasm --input one.txt --arg x --yes --early
-      "$@" job map http://kim:hunter2@${host} --lines one.txt --arg y --yes --early --out mapped
+      "$@" job run http://kim:hunter2@${host}/a.wasm --input one.txt --arg x --yes
+      "$@" job map http://kim:hunter2@${host} --lines one.txt --arg y --yes --out mapped
       grep -ra hunter2 data mapped || true`);
     expect(code, stderr).to.equal(exitCode.ok);
     expect(stdout).to.include(`http://${host}/a.wasm`);
@@ -141,7 +141,7 @@ describe("the files that commands upload and write", function () {
   });
 
   it("job run fails if its output is cut off, and says how to get the result", async () => {
-    const { code, stderr } = await shell('ulimit -f 20; echo 1 | "$@" job run "$LANDSCAPE" --yes --early >tile.bmp');
+    const { code, stderr } = await shell('ulimit -f 20; echo 1 | "$@" job run "$LANDSCAPE" --yes >tile.bmp');
     expect(stderr).to.match(/WRITE_FAILED: Standard output could not be written: .*file size limit[\s\S]*job get 0x/);
     expect(code).to.equal(exitCode.storage);
   });

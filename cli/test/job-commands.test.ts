@@ -72,9 +72,19 @@ describe("the options of job commands", function () {
 
   it("map posts a task again that ran out of steps, without a question, and get finds its result", async () => {
     const inputs = await lines(...Array.from({ length: 11 }, (_, task) => (task === 9 ? "2000000" : "0000010")));
-    const { code, value, stderr } = await json("job", "map", PRIMES, "--lines", inputs, "--yes", "--out", path("cut"));
+    const { code, value, stderr } = await json(
+      "job",
+      "map",
+      PRIMES,
+      "--lines",
+      inputs,
+      "--yes",
+      "--final",
+      "--out",
+      path("cut"),
+    );
     expect(code, stderr).to.equal(0);
-    expect(value).to.include({ ok: true, written: 11 });
+    expect(value).to.include({ ok: true, written: 11, final: true, windowEnd: null });
     const [, second = ""] = /1 task ran out of steps: reposted with .* as job (0x\w+)/.exec(stderr) ?? [];
     const spentBy = async (id: string) => BigInt((await json("job", "describe", id)).value.spent as string);
     expect(BigInt(value.spent as string)).to.equal((await spentBy(value.jobId)) + (await spentBy(second)));
@@ -141,7 +151,7 @@ describe("the options of job commands", function () {
     );
     expect(poor.stderr).to.match(/PREPAID_TOO_LOW: 0x[0-9a-fA-F]{40} has 7 CON prepaid, 8 CON are needed/);
     expect(poor.code).to.equal(4);
-    const { value } = await map("--budget", "5", "--prepaid", "--out", path("prepaid"));
+    const { value } = await map("--budget", "5", "--prepaid", "--final", "--out", path("prepaid"));
     const left = con("7") - BigInt(value.spent as string);
     expect((await command("prepaid", "show")).stdout).to.match(/prepaid +6\.9/);
     const tooMuch = await command("prepaid", "withdraw", "7", "--yes");
@@ -160,11 +170,11 @@ describe("the options of job commands", function () {
     const text = (await command(...get, "--revealed")).stdout;
     expect(text).to.match(/challengeable until +20\d\d-.*\n.*check the results.* audit-job 0x/);
 
-    const waiting = await command(...get, "--timeout", "1");
+    const waiting = await command(...get, "--final", "--timeout", "1");
     expect(waiting.code).to.equal(5);
-    const early = await json(...get, "--early");
+    const early = await json(...get);
     expect(early.stderr).to.match(/All 2 results have arrived and passed .* nothing more is needed/);
-    expect(early.value).to.include({ ok: true, written: 2, windowEnd: value.windowEnd });
+    expect(early.value).to.include({ ok: true, written: 2, final: false, windowEnd: value.windowEnd });
 
     await writeFile(path("soon", "1.out"), "what was refuted since");
     const replaced = await command(...get, "--revealed");

@@ -80,20 +80,19 @@ describe("jobs on one local network", function () {
   it("retry posts only what failed, and its results take their places in folder and table", async () => {
     await writeFile(path("picky.wasm"), picky);
     await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
-    const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
+    const to = ["--out", path("counts"), "--join", path("counts.csv"), "--output", "json"];
     const first = await command("job", "map", PRIMES, path("limits.csv"), "--header-line", "1", ...to);
     const { jobId } = JSON.parse(first.stdout) as { jobId: string };
     expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
     expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);
-    expect((await command("job", "retry", jobId, "--early")).stderr).to.contain(
-      "--failed posts the 1 task that failed",
-    );
+    expect((await command("job", "retry", jobId)).stderr).to.contain("--failed posts the 1 task that failed");
     const dry = await command("job", "retry", jobId, "--failed", "--dry-run", "--output", "json");
     expect(JSON.parse(dry.stdout), dry.stderr).to.include({ ok: true, dryRun: true });
     const poor = await command("job", "retry", jobId, path("picky.wasm"), "--failed", "--budget", "0.000000000001");
     expect(poor.stderr).to.contain("BUDGET_TOO_SMALL").and.not.to.contain("is still running");
 
-    const again = await command("job", "retry", jobId.slice(0, 10), path("picky.wasm"), "--failed", "--output", "json");
+    const mended = [path("picky.wasm"), "--failed", "--final", "--output", "json"];
+    const again = await command("job", "retry", jobId.slice(0, 10), ...mended);
     expect(again.code, again.stderr).to.equal(exitCode.ok);
     const [earlier, ...later] = again.stderr.split("posting 1 of 3 tasks again");
     expect(later).to.have.length(1);

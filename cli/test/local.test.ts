@@ -139,7 +139,7 @@ describe("job commands on a local network", function () {
     }
     await writeFile(path("picky.wasm"), picky);
     const options = [path("in"), "--yes", "--out", path("mirror")];
-    const { code, value, stderr } = await json("job", "map", path("picky.wasm"), ...options);
+    const { code, value, stderr } = await json("job", "map", path("picky.wasm"), ...options, "--final");
     expect(code, stderr).to.equal(1);
     expect(value).to.include({ ok: false, tasks: 4, written: 4 });
     expect(stderr).to.match(/task 2 ended with exit code 3 locally; it wrote to standard error:[\s\S]*no x, please/);
@@ -174,10 +174,10 @@ describe("job commands on a local network", function () {
     await rm(path("mirror", "file10.txt"));
     await writeFile(path("in", "file10.txt"), "mended");
     await writeFile(path("in", "file2.txt"), "changed");
-    const rerun = await json("job", "map", path("picky.wasm"), ...options, "--early");
+    const rerun = await json("job", "map", path("picky.wasm"), ...options);
     expect(rerun.value, rerun.stderr).to.include({ ok: true, tasks: 4, written: 4, reused: 2 });
     expect(await readFile(path("mirror", "file2.txt"), "utf8")).to.equal("changed");
-    const same = await json("job", "map", path("picky.wasm"), ...options, "--early");
+    const same = await json("job", "map", path("picky.wasm"), ...options);
     expect(same.value, same.stderr).to.include({ ok: true, posted: false, reused: 4 });
   });
 
@@ -187,7 +187,7 @@ describe("job commands on a local network", function () {
       await mkdir(dirname(path("numbered", name)), { recursive: true });
       await writeFile(path("numbered", name), content);
     }
-    const options = ["--inputs", path("numbered"), "--budget", "1", "--yes", "--out", path("out")];
+    const options = ["--inputs", path("numbered"), "--budget", "1", "--yes", "--final", "--out", path("out")];
     const { code, value } = await json("job", "map", PRIMES, ...options);
     expect(code).to.equal(0);
     expect((await readdir(path("out"))).sort()).to.deep.equal([".conun-results", "0.out", "1.out"]);

@@ -54,7 +54,7 @@ describe("work that is given no option", function () {
     const second = await command(...map, "--window", "3600", "--timeout", "1", "--memory", "2048");
     expect(second.stderr).to.contain("resuming the job that it posted");
 
-    const { stdout, stderr } = await command(...map, "--window", "3600", "--early");
+    const { stdout, stderr } = await command(...map, "--window", "3600");
     expect(stderr).to.contain("Task 1 (line 4: b,heavy) ended with exit code 1");
     expect(stdout).to.match(/task 1 +exit code 1; line 4: b,heavy/);
     expect((await readdir(path("twice"))).filter((name) => name.endsWith(".out"))).to.have.members(["0.out", "2.out"]);
@@ -68,7 +68,7 @@ describe("work that is given no option", function () {
 
     // Nothing is posted, but the results get other numbers.
     await file("masses.csv", "name,kg\nc,3\na,1\n");
-    const reordered = await command(...map, "--window", "3600", "--early");
+    const reordered = await command(...map, "--window", "3600");
     expect(reordered.stdout, reordered.stderr).to.contain("by sample");
     expect(await samples()).to.equal("\uFEFFsample,output,status\nc,0.out,ok\na,1.out,ok\n");
     expect(await text("twice", "0.out")).to.equal("6\n");
@@ -78,7 +78,7 @@ describe("work that is given no option", function () {
     const program = await file("dice.wasm", dice);
     const draws = async (name: string, lines: string, ...more: string[]) => {
       const work = [program, "--lines", await file(`${name}.txt`, lines), "--out", path(name), ...more];
-      const { stderr } = await command("job", "map", ...work, "--yes", "--early");
+      const { stderr } = await command("job", "map", ...work, "--yes");
       expect(stderr).not.to.contain("the same output");
       return Promise.all(["0.out", "1.out"].map((out) => readFile(path(name, out), "hex")));
     };
@@ -92,7 +92,7 @@ describe("work that is given no option", function () {
   it("--seed index gives each task its index as its seed", async () => {
     const program = await file("dice.wasm", dice);
     const work = ["--jsonl", await file("indexed.jsonl", '{"stdin":"a","seed":1}\n{"stdin":"b"}\n')];
-    await command("job", "map", program, ...work, "--seed", "index", "--out", path("indexed"), "--yes", "--early");
+    await command("job", "map", program, ...work, "--seed", "index", "--out", path("indexed"), "--yes");
     expect(await readFile(path("indexed", "1.out"))).to.deep.equal(await readFile(path("indexed", "0.out")));
   });
 
@@ -160,14 +160,7 @@ describe("work that is given no option", function () {
       const files = require("fs");
       files.writeFileSync("plot.svg", files.readFileSync("axes.svg"));
       console.log(JSON.stringify({ twice: 2 * n }));`;
-    const map = [
-      "job",
-      "map",
-      await file("plot.js", READ + work),
-      await file("plots.csv", "n\n4\n"),
-      "--yes",
-      "--early",
-    ];
+    const map = ["job", "map", await file("plot.js", READ + work), await file("plots.csv", "n\n4\n"), "--yes"];
     expect((await command(...map)).stderr).to.match(/with --rows objects, too, .*axes\.svg/s);
     const files = ["--files", await file("axes.svg", "<svg/>")];
     const { code, stderr } = await command(...map, ...files, "--out", path("plots"), "--join", path("plotted.csv"));

@@ -13,7 +13,7 @@ describe("a container map that is repeated into its results folder", function ()
   const path = (...parts) => join(user.folder, ...parts);
   const read = (name) => readFile(path(name), "utf8");
   const line = (options, script) => [
-    ...`conun job map --image ${image} --yes --early --output json ${options} -- sh -c`.split(" "),
+    ...`conun job map --image ${image} --yes --output json ${options} -- sh -c`.split(" "),
     script,
   ];
   const map = async (...args) => JSON.parse((await user.run(line(...args))).out);

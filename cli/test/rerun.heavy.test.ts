@@ -24,10 +24,11 @@ describe("a map that is repeated into its results folder", function () {
     return ended;
   };
   const argsOf = (program, out) => ["map", path(program), "--lines", path("rows"), "--out", path(out)];
-  const map = async (program, rows, out, ...options) => {
+  const mapUntilChecked = async (program, rows, out, ...options) => {
     await writeFile(path("rows"), [...rows].join("\n"));
     return job(...argsOf(program, out), ...options);
   };
+  const map = (program, rows, out, ...options) => mapUntilChecked(program, rows, out, "--final", ...options);
   const results = async (out) => {
     const names = (await readdir(path(out))).filter((name) => name.endsWith(".out"));
     return Promise.all(names.sort().map((name) => read(out, name)));
@@ -47,7 +48,7 @@ describe("a map that is repeated into its results folder", function () {
       for (const [name, text] of Object.entries(files)) await writeFile(path(name), text);
     };
     const into = (out, ...more) =>
-      job("map", path("picky"), path("in"), "--out", path(out), "--join", path("all.csv"), ...more);
+      job("map", path("picky"), path("in"), "--out", path(out), "--join", path("all.csv"), "--final", ...more);
     const again = (...more) => into("moved", ...more);
     await mkdir(path("in"));
     await write({ "in/b": "1", "in/c": "2", "in/d": "x", "in/e": "4", "in/f": "5", "in/g": "6" });
@@ -73,7 +74,7 @@ describe("a map that is repeated into its results folder", function () {
     expect((await job("explain", second.jobId, "3", "--replay")).replay.code).to.equal(3);
 
     await write({ "moved/d": "by hand" });
-    const retry = () => job("retry", second.jobId, "--failed", path("dice"));
+    const retry = () => job("retry", second.jobId, "--failed", path("dice"), "--final");
     await refused(retry, /OUTPUT_EXISTS.*moved\/d/);
     await rm(path("moved/d"));
     has(await retry(), { written: 6, reused: 2 });
@@ -93,7 +94,7 @@ describe("a map that is repeated into its results folder", function () {
     has(await map("dice", "aaZbcdefghi", "full", "--seed", first.seed));
     const full = await results("full");
     const second = has(await map("dice", "aaZbcdefghi", "rolls", "--no-wait"), { reused: 10 });
-    has(await job("get", second.jobId), { out: path("rolls"), written: 11 });
+    has(await job("get", second.jobId, "--final"), { out: path("rolls"), written: 11 });
     has(await job("get", first.jobId, "--out", path("rolls")));
     expect(await results("rolls")).to.eql(before.toSpliced(2, 0, full[2]));
     has(await job("get", second.jobId, "--out", path("part")), { written: 1 });
@@ -123,7 +124,7 @@ describe("a map that is repeated into its results folder", function () {
     await refused(() => job(...february), /other inputs/);
     const { jobId } = has(await map("picky", "xb", "typo", "--no-wait", ...table), { reused: 1 });
     expect([await results("typo"), existsSync(path("typo.csv"))]).to.eql([["b"], false]);
-    has(await job("get", jobId), { code: 1 });
+    has(await job("get", jobId, "--final"), { code: 1 });
     has(await map("picky", "ab", "typo"), { posted: false });
     expect(await results("typo")).to.eql(["a", "b"]);
     has(await map("picky", "cb", "typo"), { reused: 1 });
@@ -159,7 +160,9 @@ describe("a map that is repeated into its results folder", function () {
     has(await map("picky", "ab", "twins"));
     const before = await jobs();
     await writeFile(path("rows"), "Z\na\nb");
-    const twins = [1, 2].map(() => dev.start("job", ...argsOf("picky", "twins"), "--window", "3600", "--yes"));
+    const twins = [1, 2].map(() =>
+      dev.start("job", ...argsOf("picky", "twins"), "--window", "3600", "--final", "--yes"),
+    );
     const said = ["", ""];
     const ended = twins.map((child, index) => {
       child.stderr.on("data", (text) => {
@@ -174,25 +177,26 @@ describe("a map that is repeated into its results folder", function () {
       for (const child of twins) child.kill("SIGKILL");
       await Promise.all(ended);
     }
-    has(await map("picky", "bZ", "twins", "--early"), { posted: false, reused: 2 });
+    has(await mapUntilChecked("picky", "bZ", "twins"), { posted: false, reused: 2 });
     expect([await jobs(), await results("twins")]).to.eql([before + 1, ["b", "Z"]]);
   });
 
   it("reuses results that are not final, resumes after kill -9, and keeps a second command out", async () => {
     const slow = ["--window", "3600", "--check", "0"];
-    has(await map("picky", "abcdefghijkl", "early", ...slow, "--early"));
-    const same = has(await map("picky", "abcdefghijkl", "early", "--early"), { posted: false, reused: 12 });
+    has(await mapUntilChecked("picky", "abcdefghijkl", "early", ...slow));
+    const same = has(await mapUntilChecked("picky", "abcdefghijkl", "early"), { posted: false, reused: 12 });
+    expect(same.final).to.equal(false);
     expect(same.windowEnd).to.be.a("number");
     has(await map("picky", "abcdefghijkl", "early", "--check", "0", "--timeout", "1"), { code: 5 });
     await dev.pass(4000);
     const earlier = await dev.conun().attach(same.jobId);
     await earlier.wait();
-    const final = has(await map("picky", "abcdefghijkl", "early"), { reused: 12 });
+    const final = has(await map("picky", "abcdefghijkl", "early"), { reused: 12, final: true });
     expect(final.stderr).not.to.include("first checking");
     expect((await dev.files("early")).isMarked).to.equal(false);
 
     await writeFile(path("rows"), "c\nZ\na");
-    const child = dev.start("job", ...argsOf("picky", "early"), ...slow, "--yes");
+    const child = dev.start("job", ...argsOf("picky", "early"), ...slow, "--final", "--yes");
     const ended = endOf(child);
     try {
       await until("the new result", () => existsSync(path("early/1.out")), { seconds: 300 });
@@ -202,7 +206,7 @@ describe("a map that is repeated into its results folder", function () {
     }
     const { id } = await dev.jobIn((await ended).stderr);
     await rename(path("early"), path("late"));
-    has(await map("picky", "cZa", "late", ...slow, "--early"), { jobId: id, reused: 2 });
+    has(await mapUntilChecked("picky", "cZa", "late", ...slow), { jobId: id, reused: 2 });
     expect(await results("late")).to.eql([..."cZa"]);
   });
 });

@@ -26,7 +26,7 @@ describe("a results folder whose worker was refuted in another job", function ()
     writeFileSync(lines, "1000\n");
     const unmeasured = ["--steps", "1000000", "--batch-size", "1", "--bond", "1", "--budget", "1", "--audit-rate", "0"];
     const map = async (out, check) => {
-      const options = ["--out", join(ann.folder, out), "--check", check, "--window", "120", "--early", "--yes"];
+      const options = ["--out", join(ann.folder, out), "--check", check, "--window", "120", "--yes"];
       const ended = await ann.conun(["job", "map", PRIMES, "--lines", lines, ...unmeasured, ...options]);
       expect(ended.code, ended.log).to.equal(0);
       return { ...ended, text: readFileSync(join(ann.folder, out, "0.out"), "utf8") };

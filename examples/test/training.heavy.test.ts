@@ -30,8 +30,8 @@ describeWithEngines("the training example", function () {
     writeFileSync(path("seeds"), "1\n");
     const command = `conun job map train.py --lines seeds --native --arg ${EPOCHS}`;
     const { jobId } = await moveTraining(lab, workers, laptop, command);
-    await laptop.run(`conun job get ${jobId} --early --out moved`);
-    await laptop.run(`${command} --name undisturbed --yes --early --out undisturbed`);
+    await laptop.run(`conun job get ${jobId} --out moved`);
+    await laptop.run(`${command} --name undisturbed --yes --out undisturbed`);
 
     const [moved, undisturbed] = ["moved", "undisturbed"].map((run) =>
       readFileSync(path(run, "0.out", "stdout"), "utf8"),

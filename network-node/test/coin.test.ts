@@ -215,7 +215,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
 
     const before = await conOf(owner);
     writeFileSync(join(home, "input"), "1000\n");
-    const ran = await done("job", "run", primesPath(), "--input", join(home, "input"), "--yes");
+    const ran = await done("job", "run", primesPath(), "--input", join(home, "input"), "--final", "--yes");
     expect(ran).to.contain("168").and.contain("are set aside for gas");
     await until("the worker is paid", async () => (await conOf(owner)) > before, { context: () => worker.log });
 
@@ -255,7 +255,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
     const job = ["job", "run", resolve(primesPath()), "--input", join(network.path, "input"), "--yes"];
     const owner = /conun pool add POOL (0x\w{40})/.exec(worker.log)?.[1];
     expect(worker.log).to.contain(`${owner} has staked 2000 CON`);
-    const ran = await people.type(student, ...job);
+    const ran = await people.type(student, ...job, "--final");
     expect(ran.out, ran.log + worker.log).to.contain("168");
     const [id] = [...member.access.ledger.state.charges.keys()].map((key) => key.slice(0, 66)) as [string];
     const peek = await people.stranger("job", "get", id, "--revealed", "--out", "peek", "--network", member.url);

@@ -42,7 +42,8 @@ function command(
 export const short: Kind = {
   name: "short",
   hasProofs: true,
-  run: (user, options) => command(user, ["job", "map", PRIMES, writeInputs(user, LIMITS), ...flagsOf(options)]),
+  run: (user, options) =>
+    command(user, ["job", "map", "--final", PRIMES, writeInputs(user, LIMITS), ...flagsOf(options)]),
   expected: () => PRIME_COUNTS,
   paidTasks: () => LIMITS.length,
 };
@@ -61,7 +62,7 @@ export const long: Kind = {
     );
     // By default a segment takes two minutes, and its challenge window ten.
     const flags = [...SHORTEST, "--window", "30", ...flagsOf({ budget: "5", ...options })];
-    return command(user, ["job", "map", user.write("mixer.wasm", mixer), inputs, ...flags], readMixed);
+    return command(user, ["job", "map", "--final", user.write("mixer.wasm", mixer), inputs, ...flags], readMixed);
   },
   expected: (user) => seedsOf(user).map((seed) => mixedWhole(TURNS, seed)),
   paidTasks: ({ checked }) => checked.segments.total + checked.segments.confirmed,
@@ -75,7 +76,17 @@ export const container: Kind = {
     const { network } = user;
     const image = await network.shared("image", () => testImage(join(network.market.folder, "image"), ["tr"]));
     const flags = ["--image", image, ...flagsOf({ pool: POOL, ...options })];
-    return command(user, ["job", "map", ...flags, writeInputs(user, ["alpha", "bravo"]), "--", "tr", "a-z", "A-Z"]);
+    return command(user, [
+      "job",
+      "map",
+      "--final",
+      ...flags,
+      writeInputs(user, ["alpha", "bravo"]),
+      "--",
+      "tr",
+      "a-z",
+      "A-Z",
+    ]);
   },
   expected: () => ["ALPHA", "BRAVO"],
   // One task of each worker is checked by another.

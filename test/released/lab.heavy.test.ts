@@ -44,7 +44,7 @@ for (const { commit, path, facts } of fixturesWith<LabFacts>("lab")) {
     it("runs the user's next job on the desktop that had joined its pool", async () => {
       await desktop.start("conun-worker start", { env: preloads() }).line(300);
       writeFileSync(join(laptop.folder, "next.txt"), "2000\n");
-      await conun(laptop, "job map primes.wasm --lines next.txt --pool lab --out next --early --yes");
+      await conun(laptop, "job map primes.wasm --lines next.txt --pool lab --out next --yes");
       expect(readFileSync(join(laptop.folder, "next", "0.out"), "utf8")).to.equal("303\n");
     });
   });

@@ -66,7 +66,8 @@ for (const fixture of fixturesWith<PoolFacts>("pool")) {
     });
 
     it("the requester gets its output, under the name in the job's record, and the rest of the budget", async () => {
-      const { code, said, log } = await recorded.run("conun", ["job", "get", jobs.long, "--out", "long"], "requester");
+      const get = ["job", "get", jobs.long, "--final", "--out", "long"];
+      const { code, said, log } = await recorded.run("conun", get, "requester");
       expect(code, log).to.equal(0);
       expect(readMixed(readFileSync(join(recorded.folder, "requester", "long", "seed")))).to.equal(longOutput);
       expect(BigInt(said.spent) + BigInt(said.refunded)).to.equal(con("5"));

@@ -61,7 +61,7 @@ describeScenarios("nothing but the two commands", con("1"), (stage) => {
     const files = ["--inputs", join(folder, "inputs"), "--out", join(folder, "results")];
     const program = at("examples", "primes", "primes.wasm");
     await conun(["prepaid", "deposit", "30", ...wallet("client"), "--yes"]);
-    const paying = [...wallet("client"), "--budget", "20", "--prepaid", "--yes"];
+    const paying = [...wallet("client"), "--budget", "20", "--prepaid", "--final", "--yes"];
     const done = await conun(["job", "map", program, ...files, ...paying]);
     const outputs = readdirSync(join(folder, "results"))
       .filter((name) => name.endsWith(".out"))

@@ -24,7 +24,7 @@ describeWithEngines("large files in a lab", () => {
     const content = randomBytes(24 * MIB);
     writeFileSync(join(laptop.folder, name), content);
     writeFileSync(join(laptop.folder, `${name}.jsonl`), JSON.stringify({ args: [], files: { data: name } }));
-    const options = ["--image", image, "--out", `results/${name}`, "--early", "--yes", ...flags];
+    const options = ["--image", image, "--out", `results/${name}`, "--yes", ...flags];
     const line = ["conun", "job", "map", `${name}.jsonl`, ...options, "--", "sh", "-c", script];
     const result = (...names) => readFileSync(join(laptop.folder, "results", name, "0.out", ...names));
     return { content, line, result };

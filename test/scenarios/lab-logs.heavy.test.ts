@@ -14,7 +14,7 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
   let workers: Program[];
 
   const map = (options, script) => [
-    ...`conun job map --image ${image} --lines input --yes --early --output json ${options} -- sh -c`.split(" "),
+    ...`conun job map --image ${image} --lines input --yes --output json ${options} -- sh -c`.split(" "),
     script,
   ];
 

@@ -20,7 +20,7 @@ describeSnakemake("a lab whose server restarts", ["pc1"], (newWorkspace) => {
     const image = await testImage(lab.computer("image").folder);
     mkdirSync(join(laptop.folder, "inputs"));
     writeFileSync(join(laptop.folder, "inputs/large"), randomBytes(20e6));
-    const command = laptop.start(`conun job map inputs --image ${image} --placeholders --early -- wc -c {}`);
+    const command = laptop.start(`conun job map inputs --image ${image} --placeholders -- wc -c {}`);
     await says(command, "for pool lab");
     await lab.validator.end();
 

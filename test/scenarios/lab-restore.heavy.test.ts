@@ -24,12 +24,7 @@ describeSnakemake(
       const read = (name) => readFileSync(join(laptop.folder, name), "utf8").trim();
       const map = (lines, out, script) => {
         writeFileSync(join(laptop.folder, `${out}.txt`), lines);
-        return [
-          ...`conun job map --lines ${out}.txt --out ${out} --image ${image} --early --`.split(" "),
-          "sh",
-          "-c",
-          script,
-        ];
+        return [...`conun job map --lines ${out}.txt --out ${out} --image ${image} --`.split(" "), "sh", "-c", script];
       };
       const [leaver, careless] = [await lab.user("leaver"), await lab.user("careless")];
       const first = await laptop.run(map("meow\n", "first", "cat"));
@@ -79,7 +74,7 @@ describeSnakemake(
       const again = await laptop.run(sweep);
       expect(again.log).to.contain("reusing 2 of 3 results");
       expect([0, 1, 2].map((task) => read(`sweep/${task}.out`))).to.deep.equal(["0", "1", "20"]);
-      await laptop.run(`conun job get ${firstJob} --out fetched --early`);
+      await laptop.run(`conun job get ${firstJob} --out fetched`);
       expect(read("fetched/0.out").trim()).to.equal("meow");
     });
   },
@@ -94,7 +89,7 @@ describeWithEngines("a job that runs during a lab's backup", function () {
     await startDesktop(lab, "pc1");
     const laptop = await lab.user("student");
     const image = await testImage(lab.computer("image").folder);
-    const words = `conun job map --lines - --out out --image ${image} --early --`.split(" ");
+    const words = `conun job map --lines - --out out --image ${image} --`.split(" ");
     const command = laptop.start([...words, "sh", "-c", "read n; sleep $n; echo $n"], { input: "0\n25\n60\n" });
     const resultOf = (task) => join(laptop.folder, `out/${task}.out`);
     const arrival = (task) => until(`result ${task}`, () => existsSync(resultOf(task)), { context: () => command.log });

@@ -47,14 +47,14 @@ describeWithEngines("a training in a trusted lab", function () {
     const script = "cat /checkpoint/step && exit; echo before; echo saved > /checkpoint/step; sleep 600";
     const map = async (name) => {
       // With one seed, the copies of both jobs have the same name.
-      const line = `conun job map --image ${image} --lines seeds --seed 1 --seconds 3 --name ${name} --yes --early --output json`;
+      const line = `conun job map --image ${image} --lines seeds --seed 1 --seconds 3 --name ${name} --yes --output json`;
       const program = laptop.start([...line.split(" "), "--", "sh", "-c", script]);
       expect(await program.ended, program.log).not.to.equal(0);
       return JSON.parse(program.out).jobId;
     };
     const jobId = await map("first");
     await map("second");
-    await laptop.run(`conun job retry ${jobId} --failed --yes --early --out retried`);
+    await laptop.run(`conun job retry ${jobId} --failed --yes --out retried`);
     expect(read("retried", "0.out")).to.equal("before\nsaved\n");
     await laptop.run(`conun job checkpoints ${jobId} --out left`);
     expect(read("left", "0.out", "step")).to.equal("saved\n");
@@ -70,7 +70,7 @@ describeWithEngines("a training in a trusted lab", function () {
     const { jobId, machines } = await moveTraining(lab, workers, laptop, command);
     expect(await stored).not.to.match(/secret|metrics/);
 
-    await laptop.run(`conun job get ${jobId} --early --out run`);
+    await laptop.run(`conun job get ${jobId} --out run`);
     const lines = [];
     for (let epoch = 1, weight = 7; epoch <= EPOCHS; epoch++) {
       weight = (weight * 48271) % 2147483647;

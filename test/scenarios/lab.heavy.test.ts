@@ -70,7 +70,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
   async function countBytes(computer, flags = "") {
     mkdirSync(join(computer.folder, "texts"));
     writeFileSync(join(computer.folder, "texts", "cat"), "meow");
-    const line = `${MAP.replace("count.py", "").replace("--native", `--image ${image}`)} ${flags} --early -- wc -c`;
+    const line = `${MAP.replace("count.py", "").replace("--native", `--image ${image}`)} ${flags} -- wc -c`;
     const { out, log } = await computer.run(line);
     const results = join(computer.folder, /1 of 1 in (\S+)/.exec(out)[1]);
     const file = readdirSync(results).find((name) => name.startsWith("cat"));
@@ -299,7 +299,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await backUp(lab);
     const { server, admit } = await restoreOnEmptyDisk(lab);
     await server.run(`${admit} --yes`);
-    await laptop.run(`conun job get ${job} --out restored --early`);
+    await laptop.run(`conun job get ${job} --out restored`);
     const file = readdirSync(join(laptop.folder, "restored")).find((name) => name.startsWith("cat"));
     expect(readFileSync(join(laptop.folder, "restored", file), "utf8").trim()).to.equal("4");
   });

@@ -23,7 +23,7 @@ describeScenarios("long tasks whose budget is used up", con("1"), (stage) => {
     expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} AMOUNT`);
 
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
-    const { spent, refunded, checked } = await json(["job", "get", jobId, "--out", path("funded")]);
+    const { spent, refunded, checked } = await json(["job", "get", jobId, "--final", "--out", path("funded")]);
     expect([checked.segments.total > 1, checked.segments.confirmed], "with one owner").to.deep.equal([true, 0]);
     expect(readMixed(onlyOutput("funded"))).to.equal(mixedWhole(turns, 1));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("1.005"), before - BigInt(spent)]);

@@ -28,7 +28,7 @@ describeScenarios("a long task with a dishonest worker", con("1"), (stage) => {
     await firstWorker().kill();
     const [liar] = await market.staff({ ...forProofs("mallory"), lies: true });
 
-    const getting = conun(["job", "get", run.id, "--out", path("right")], url);
+    const getting = conun(["job", "get", run.id, "--final", "--out", path("right")], url);
     await until("the liar gives up", () => liar.log.includes("the dispute is lost"), { seconds: 240 });
     await liar.kill();
     const { out } = await ended(conun(["job", "describe", run.id], url));

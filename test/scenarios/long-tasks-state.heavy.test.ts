@@ -18,7 +18,8 @@ describeScenarios("long tasks with too much state", con("1"), (stage) => {
 
   const grow = (input: string) => {
     const task = [file("growing.wasm", GROWING), "--input", file("growing.in", input)];
-    return conun(["job", "run", ...task, "--budget", "1", "--segment-steps", "5500000000", ...QUICK, "--check", "0"]);
+    const options = ["--budget", "1", "--segment-steps", "5500000000", ...QUICK, "--check", "0", "--final"];
+    return conun(["job", "run", ...task, ...options]);
   };
 
   it("state that is too large is refused in the plan, with the limit", async () => {

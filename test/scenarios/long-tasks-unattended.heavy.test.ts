@@ -35,7 +35,7 @@ describeScenarios("a long task that nobody attends", con("1"), (stage) => {
     const { segments } = await when(run, "the end", ({ status }) => status === "finished", 600);
     expect(segments).to.be.at.least(100);
 
-    const { spent, refunded } = await json(["job", "get", jobId, "--out", path("hundred")]);
+    const { spent, refunded } = await json(["job", "get", jobId, "--final", "--out", path("hundred")]);
     expect(readMixed(onlyOutput("hundred"))).to.equal(mixedWhole(turns, 0x5eed));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("5"), before - BigInt(spent)]);
     expect((await ended(conun(["job", "explain", jobId, "0", "--replay"]))).out)

@@ -15,7 +15,7 @@ describeOwnNetwork("a network of one's own that loses a validator's folder", (ow
     await type(`conun network restore lost.tgz ${lost}`);
     own.network = start("conun network start demo --workers 0");
     await own.network.line();
-    await type(`conun job map ${PRIMES} --lines - --out results --yes`, "1000\n1000000\n10000000\n");
+    await type(`conun job map ${PRIMES} --lines - --out results --final --yes`, "1000\n1000000\n10000000\n");
     const outputs = [0, 1, 2].map((task) => readFileSync(join(own.folder, "results", `${task}.out`), "utf8"));
     expect(outputs).to.deep.equal(["168\n", "78498\n", "664579\n"]);
     expect(await type("conun job list")).to.contain(own.lied.slice(0, 10));

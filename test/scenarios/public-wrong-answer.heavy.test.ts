@@ -122,7 +122,7 @@ class Fleet {
 
   async expectRightResults({ jobId, first, tasks }, options = "") {
     const folder = join(this.#server.folder, `results-${first}`);
-    const { out } = await this.run(`conun job get ${jobId} --out ${folder} --early --output json ${options}`);
+    const { out } = await this.run(`conun job get ${jobId} --out ${folder} --output json ${options}`);
     const indexes = Array.from({ length: tasks }, (_, task) => task);
     const fileOf = (task: number) => join(folder, `${`${task}`.padStart(`${tasks - 1}`.length, "0")}.out`);
     const positions = indexes.map((task) => positionOf({ output: readFileSync(fileOf(task)) }));

@@ -98,7 +98,7 @@ async function measure(): Promise<WeekResult> {
   const options = `--pool ${POOL} ${limits} --yes --no-wait --output json -- train`.split(" ");
   const { jobId } = JSON.parse(await conun(user, "job", "map", "--image", image, "--lines", seeds, ...options));
   const seconds = await liveThroughWeek([...world.workers.values()], tally);
-  await conun(user, "job", "get", jobId, "--early", "--out", user.path("runs"));
+  await conun(user, "job", "get", jobId, "--out", user.path("runs"));
   requireWholeResults(user.path("runs"));
   return { seconds, computedSeconds: tally.computedSeconds, starts: tally.starts };
 }

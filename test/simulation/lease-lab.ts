@@ -29,7 +29,7 @@ const PLAN: Plan = {
     cores: 2,
     ignoresTrust: name === "old",
   })),
-  jobs: ["ann", "ben"].map((user) => ({ user, kind: "leased", sizes: [], startsAfterMs: 0, flags: [] })),
+  jobs: ["ann", "ben"].map((user) => ({ user, kind: "leased", sizes: [], startsAfterMs: 0, flags: ["--final"] })),
   faults: [],
 };
 /** With these, no task is measured on the requester's machine. */

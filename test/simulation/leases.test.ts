@@ -303,7 +303,7 @@ describe("leases in a trusted lab", function () {
         const file = ann.path(`${wrong}/0.out`);
         lab.isMiscomputing = wrong === "streamed";
         const run = await lab.post([5], PUBLIC);
-        const get = () => ann.conun("job", "get", run.job.id, "--out", dirname(file), "--early", "--max-coins", "0");
+        const get = () => ann.conun("job", "get", run.job.id, "--out", dirname(file), "--max-coins", "0");
         const first = get();
         await lab.killAfterStreaming("bob");
         await until("the streamed result", () => existsSync(file));

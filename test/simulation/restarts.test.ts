@@ -17,7 +17,7 @@ const DOWN_MS = 9_000;
 
 function planOf(kind: JobPlan["kind"]): Plan {
   const workers = ["worker-0", "worker-1"].map((name) => ({ name, cores: 2, slowness: 1 }));
-  const job = { user: "ann", kind, sizes: [0.1, 0.2, 0.4], startsAfterMs: 0, flags: [] };
+  const job = { user: "ann", kind, sizes: [0.1, 0.2, 0.4], startsAfterMs: 0, flags: ["--final"] };
   return { seed: 0, hasInstantBlocks: true, workers, jobs: [job], faults: [] };
 }
 

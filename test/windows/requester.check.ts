@@ -13,7 +13,7 @@ import { Wine } from "./lib/wine.ts";
 
 const PROFILE = "C:\\users\\홍 길동";
 const PROJECT = `${PROFILE}\\내 연구 (2)`;
-const CONTAINER = ["--memory", "64", "--yes", "--early"];
+const CONTAINER = ["--memory", "64", "--yes"];
 const utf16 = (text) => Buffer.from(`\uFEFF${text}`, "utf16le");
 
 /** Opens a file as Excel does, so that others can only read it. The further arguments are as in probes.cjs. */
@@ -131,22 +131,22 @@ describe("a Windows laptop", function () {
   });
 
   it("maps a Python script over a folder", async () => {
-    const { results } = await mapOnBoth("결과 1", [`${PROJECT}\\코드\\main.py`, ".\\입력 1\\", "--yes", "--early"]);
+    const { results } = await mapOnBoth("결과 1", [`${PROJECT}\\코드\\main.py`, ".\\입력 1\\", "--yes"]);
     expect(results).to.have.keys("a.txt", "하위/나 b.txt");
     expect(results["a.txt"]).to.include("b'1\\r\\n2\\r\\n'");
   });
 
   it("maps a JavaScript script with imports over a list, and takes a single input from a pipe", async () => {
-    const { results } = await mapOnBoth("결과 2", ["코드\\main.mjs", "--lines", "목록.txt", "--yes", "--early"]);
+    const { results } = await mapOnBoth("결과 2", ["코드\\main.mjs", "--lines", "목록.txt", "--yes"]);
     expect(Object.values(results).map((text) => JSON.parse(text)[0])).to.eql(["가 나", "C:\\a"]);
-    const { out } = await conun(["job", "run", "코드\\main.mjs", "--yes", "--early"], { input: "하나" });
+    const { out } = await conun(["job", "run", "코드\\main.mjs", "--yes"], { input: "하나" });
     expect(JSON.parse(out)[0]).to.equal("하나");
   });
 
   it("posts a C program with a table, and gets its results later, joined at the root of a drive", async () => {
     const { out } = await conun(["job", "map", "primes.wasm", "범위.csv", "--header-line", "1", "--yes", "--no-wait"]);
     const [id] = /0x\w+/.exec(out);
-    await conun(["job", "get", id, "--out", "결과 3", "--join", "C:\\표.csv", "--early"]);
+    await conun(["job", "get", id, "--out", "결과 3", "--join", "C:\\표.csv"]);
     expect(readFileSync(wine.path("C:\\표.csv"), "utf8")).to.match(/0 100,25,ok\n100 200,\d+,ok/);
   });
 
@@ -191,7 +191,7 @@ describe("a Windows laptop", function () {
     const { log } = await conun(["job", "map", "--out", "결과 5\\", ...words, "/data/하위/run.sh"]);
     expect(log).to.include("1/1 results in");
     expect(resultsIn(local("결과 5"))).to.eql({ ...results, "0.txt": "new /data/하위/run.sh\n" });
-    const estimate = ["job", "estimate", ...words.filter((word) => word !== "--early"), "/data/crlf.sh"];
+    const estimate = ["job", "estimate", ...words, "/data/crlf.sh"];
     expect(await refused(estimate)).to.include("CRLF");
   });
 

@@ -275,7 +275,7 @@ describeWithEngines("the web app of a lab", () => {
     await press("Retry");
     await adasPage.getByText("All 3 tasks succeeded.").waitFor();
     const command = await adasPage.getByText(/^conun job get 0x/).textContent();
-    await ada.run(`${command} --early --out again`);
+    await ada.run(`${command} --out again`);
     expect(readFileSync(join(ada.folder, "again", "2.out"), "utf8").trim()).to.equal("3");
     expect((await ada.run(`conun job describe ${idOn(adasPage)}`)).out).to.match(
       /state +closed; all its tasks are done/,

@@ -1,4 +1,4 @@
-// The jobs of a run, posted by `conun job map` as a script runs it: the command returns when the results are final.
+// The jobs of a run, posted by `conun job map --final`, which returns when the results are final.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Wallet } from "ethers";

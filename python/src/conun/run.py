@@ -152,13 +152,13 @@ class Run:
     def _arguments(self, folder: Path, may_post_early: bool) -> list[str]:
         choices = self._choices
         if isinstance(self._work, Posted):
-            return ["get", self._work.job, "--early", self._files.flag, *choices.flags]
+            return ["get", self._work.job, self._files.flag, *choices.flags]
         waits = choices.trial_seconds and (self._caller.is_strict or not may_post_early)
         review = "--review" if waits else "--post-early"
         is_reviewed = choices.trial_seconds or choices.stops_at
         has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
-        return ["map", *written, "--early", self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
+        return ["map", *written, self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
 
     def append(self, command: Command, stdin: bytes) -> None:
         """Adds a task, whose index is the `total` so far."""

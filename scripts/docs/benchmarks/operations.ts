@@ -136,7 +136,7 @@ export const OPERATIONS: Benchmarks = {
     labels: {
       final_ms: "Time until a transaction is final",
       transfers_s: "Token transfers",
-      job_s: "`conun job run --early` with a task of one second",
+      job_s: "`conun job run` with a task of one second",
       catch_up_blocks_s: "Blocks that a validator catches up",
       idle_mb_day: "Disk growth of an idle validator",
       idle_cpu_percent: "CPU of an idle validator",

@@ -1,4 +1,4 @@
-// A command in a terminal, where ours show progress, and end before results are final.
+// A command in a terminal, where ours show progress.
 import xterm from "@xterm/headless";
 import { type Program, type ProgramOptions, startCommand } from "../../lib/process.ts";
 import { linesOf } from "./transcript.ts";

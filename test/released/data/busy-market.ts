@@ -155,10 +155,10 @@ export async function recordBusyMarket(release: Release, folder: string, out: st
 
   const member = await startPoolMember(stage);
   writeFileSync(join(requester, "reused.txt"), "10\n1000\n100000\n");
-  const reused = await post(MAP_REUSED);
+  const reused = await post([...MAP_REUSED, "--final"]);
   const image = await writeImage(folder, "copy.c");
-  const largeCopy = await postCopy(stage, image, "largeCopy", "--out", "downloads/public");
-  const privateCopy = await postCopy(stage, image, "privateCopy", "--private", "--out", "downloads/private");
+  const largeCopy = await postCopy(stage, image, "largeCopy", "--final", "--out", "downloads/public");
+  const privateCopy = await postCopy(stage, image, "privateCopy", "--final", "--private", "--out", "downloads/private");
 
   // The coordinator must get the next jobs.
   member.signal("SIGSTOP");

@@ -37,7 +37,7 @@ export async function recordLab(release: Release, folder: string, out: string): 
   copyFileSync(release.path("examples/primes/primes.wasm"), join(laptop, "primes.wasm"));
   writeFileSync(join(laptop, "inputs.txt"), "1000\n");
   const map = ["job", "map", "primes.wasm", "--lines", "inputs.txt", "--pool", "lab", "--out", "results", "--yes"];
-  const { jobId } = await release.run("conun", map, laptop);
+  const { jobId } = await release.run("conun", [...map, "--final"], laptop);
   await worker.end("SIGTERM");
 
   const [url = ""] = invitation.split("/invite/");

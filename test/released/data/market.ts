@@ -161,7 +161,8 @@ export async function startMarket(release: Release, folder: string, part: keyof 
     map(name: string, inputs: readonly number[], ...more: string[]): string[] {
       writeFileSync(join(requester, `${name}.txt`), inputs.map((input) => `${input}\n`).join(""));
       const named = ["--lines", `${name}.txt`, "--key", name, "--name", name, "--out", name];
-      return ["job", "map", "primes.wasm", ...named, "--budget", "100", "--yes", ...more];
+      const waiting = more.includes("--no-wait") ? [] : ["--final"];
+      return ["job", "map", "primes.wasm", ...named, "--budget", "100", "--yes", ...waiting, ...more];
     },
 
     /** Stops the chain and the storage service, and writes the recording with these further facts. */

@@ -94,7 +94,7 @@ export async function recordTrustedLab(release: Release, folder: string, out: st
   await writeImage(laptop, "resume.c");
   writeFileSync(join(laptop, "counts.txt"), "10\n1000\n100000\n");
   const jobs = {
-    counts: await post(...MAP_COUNTS),
+    counts: await post(...MAP_COUNTS, "--final"),
     finished: await postImage("finished", "one\ntwo\n", "--out", "finished"),
     failed: await postImage("failed", "good\nfaulty\n", "--out", "failed"),
     private: await postImage("private", "secret\n", "--out", "private", "--private"),

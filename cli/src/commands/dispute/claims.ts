@@ -28,7 +28,7 @@ export async function tellRewardNeeds(
   if (account === undefined) return;
   const { kind, releaseAt } = await getRewardClaim(client, { ...result, account, signal });
   if (releaseAt === 0) return;
-  const [time, get] = [timeText(releaseAt), `\`${COMMAND} job get ${result.jobId}\``];
+  const [time, get] = [timeText(releaseAt), `\`${COMMAND} job get ${result.jobId} --final\``];
   const needs =
     isPledged && kind !== "none"
       ? `to secure the reward, open your challenger commitment after the batch is settled and before ${time}: ` +

@@ -38,10 +38,10 @@ export async function appendingLink(
   program: LoadedProgram,
   options: AppendOptions,
 ): Promise<Link | undefined> {
-  const { append, check, timeout, early, prepaid } = options;
+  const { append, check, timeout, final, prepaid } = options;
   if (append === undefined) return undefined;
   if (!/^[0-9a-f]{20}$/.test(append)) throw cliError("USAGE", "--append takes 20 hexadecimal digits in lower case.");
-  if (check !== undefined || timeout !== undefined || !early || prepaid) return undefined;
+  if (check !== undefined || timeout !== undefined || final || prepaid) return undefined;
   const link = await linkFor(client, program, { ...estimateOptions(options), signal }, append);
   return link.channel === undefined ? undefined : link;
 }

@@ -29,5 +29,5 @@ export async function streamJob(
   const ours = sameAddress(own, job.spec.requester);
   await tell(context, { event: "attached", jobId: job.id, imports, guarantee, pool, ours });
   const saveIn = ours ? savingFolder(options, job.spec, names.directory?.trusted === true) : undefined;
-  await tellResults(context, conun, job, { ...options, final: true }, saveIn);
+  await tellResults(context, conun, job, options, saveIn);
 }

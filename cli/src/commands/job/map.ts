@@ -35,6 +35,7 @@ import { readRecord, updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
+import { finalityOf } from "./results/finality.ts";
 import { ResultsFolder } from "./results/folder.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
@@ -61,7 +62,7 @@ export interface MapCommandOptions extends RerunOptions, SourceOptions, Containe
   readonly stream?: boolean;
 }
 
-const WAITING_ONLY = ["out", "check", "maxCoins", "timeout", "early", "final"] as const;
+const WAITING_ONLY = ["out", "check", "maxCoins", "timeout", "final"] as const;
 
 /** `conun job map PROGRAM [FOLDER]`: runs a program on many inputs. */
 export async function mapCommand(
@@ -201,7 +202,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   const takeOwn = async (results: readonly OwnResult[]): Promise<void> => {
     for (const result of results) {
       await showOutput(context, result, out ?? `conun-${ownName()}`);
-      if (isJson) context.out.result({ ok: outcome(result) === "ok", posted: false, ...result }, "");
+      if (isJson) context.out.result({ ok: outcome(result) === "ok", posted: false, ...result, final: true }, "");
       else context.out.note(`${outcome(result)}, ${result.steps} steps, ${NOT_POSTED}`);
     }
     requireAllOk(results);
@@ -229,7 +230,8 @@ export async function runCommand(context: Context, program: string, given: RunCo
     const ok = outcome(result) === "ok" && disputed === undefined;
     const logged = summary.logged && (await loggedIn(job.id, summary));
     const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked, assurance, audits };
-    context.out.result({ ok, jobId: job.id, seed: seed.value, ...shown, logged, ...checks, spent, refunded }, "");
+    const ending = { spent, refunded, ...finalityOf(summary) };
+    context.out.result({ ok, jobId: job.id, seed: seed.value, ...shown, logged, ...checks, ...ending }, "");
   } else if (words.isLab) {
     context.out.note(`${words.ending(outcome(result))}, used ${usedText(summary)}`);
   } else {

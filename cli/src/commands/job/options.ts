@@ -2,7 +2,7 @@ import { whole } from "@conun/cli-kit/internal";
 import type { Address, EstimateOptions, JobSpec } from "@conun/sdk";
 import { ADDRESS, AMOUNT, COMPUTE, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
 import { sameSettings } from "@conun/sdk/node";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import type { CompareOptions } from "./containers/options.ts";
 import { parserOf } from "./flags.ts";
 
@@ -28,9 +28,7 @@ export interface WaitingOptions extends CompareOptions, Pick<JobRequest, "confid
   readonly settle?: boolean;
   /** Results are taken as soon as they are revealed; no window is waited for and nothing is settled. */
   readonly revealed?: boolean;
-  /** The command ends once all results are here and checked. */
-  readonly early?: boolean;
-  /** The command waits until the results are final, also on a terminal. */
+  /** The command waits until the results are final. Otherwise it ends once they are checked. */
   readonly final?: boolean;
   /** Part of the tasks that is computed again. */
   readonly check?: number;
@@ -41,13 +39,7 @@ export interface WaitingOptions extends CompareOptions, Pick<JobRequest, "confid
 export function addWaitingOptions(command: Command): Command {
   command
     .option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31))
-    .option(
-      "--early",
-      "exit as soon as all results are downloaded and checked, before they are final (default on a terminal)",
-    )
-    .addOption(
-      new Option("--final", "wait until the results are final (default without a terminal)").conflicts("early"),
-    );
+    .option("--final", "wait until the results are final on the chain (default: exit once they are checked)");
   return addCheckOptions(command);
 }
 

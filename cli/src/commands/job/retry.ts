@@ -103,7 +103,7 @@ export async function retryCommand(
   let posted: Promise<Job | undefined> | undefined;
   const { value, text, failure, writer } = await writeResults(context, conun, job, out, {
     ...options,
-    ...(context.dryRun && { early: true, settle: false }),
+    ...(context.dryRun && { final: false, settle: false }),
     keepsEdits: true,
     earlier: await refreshReused(context, conun, out, options, job.id),
     repost: repostOptions(context, posting),

@@ -27,6 +27,7 @@ import { namesOf } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
+import { finalityOf } from "./results/finality.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
@@ -136,7 +137,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
     const repost = { ...repostOptions(context, options), onRepost };
     try {
-      await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, saveIn);
+      await tellResults(context, conun, job, { ...options, repost, hasTrial }, saveIn);
       isComplete = true;
     } catch (error) {
       if (!reader.gone.aborted) throw error;
@@ -213,6 +214,7 @@ export async function tellResults(
     forgeries,
     evidence: evidenceText(summary),
     ...assuranceFields(summary),
+    ...finalityOf(summary),
     ...usageFields(context, spent),
   });
 }

@@ -29,9 +29,10 @@ import { joinHint, recallOrigins } from "../record/source.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
-import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
+import { type ResultSink, type RunSettings, showRun } from "../track/run.ts";
 import { coverageOf, missingOthers } from "./coverage.ts";
 import { earlierText } from "./earlier.ts";
+import { finalityOf } from "./finality.ts";
 import { ResultsFolder } from "./folder.ts";
 import { disputedFailure, guaranteeText } from "./guarantee.ts";
 import { costIn, indexText, requireOwnIndex } from "./index-file.ts";
@@ -164,7 +165,7 @@ export async function writeResults(
     }
     const summary = options.summary ?? (await showRun(screen, conun, job, sink, options));
     const isDisputed = disputedFailure(job.id, summary) !== undefined;
-    const isFinal = isTrusted ? !isDisputed : summary.windowEnd === undefined;
+    const isFinal = finalityOf(summary).final;
     if (isFinal) await files?.end();
     if (recorder !== undefined && !revealed) {
       const state = await source.state({ signal });
@@ -222,7 +223,8 @@ export async function writeResults(
     forgeries: run?.forgeries,
     cost: run?.cost,
     ...speed,
-    ...(revealed || retry !== undefined || endsEarly(context, options) ? { windowEnd: windowEnd ?? null } : {}),
+    ...finalityOf({ ...summary, windowEnd }),
+    ...(isTrusted && revealed && { final: false }),
   };
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const marketRows = (): Row[] => [
@@ -291,7 +293,7 @@ export async function settleOne(
       throw left(error, job, false);
     });
   }
-  return { ...received, result: { ...last, final: received.windowEnd === undefined } };
+  return { ...received, result: last };
 }
 
 /** A failure while a job goes on, with how to come back to it. */
@@ -381,7 +383,7 @@ export async function waitFor<T>(
 }
 
 /**
- * The end of a command that was interrupted while it waited. Never with exit code 0, which says that results are final.
+ * The end of a command that was interrupted while it waited. Never with exit code 0, which says that it has finished.
  *
  * @param finalAt Unix seconds at which they are, if the requester was told that it can go.
  */

@@ -31,6 +31,10 @@ export const verificationText = ({ verification }: Guarantee, check: number | un
     ? "Trust in the pool alone: spot checks are off (--check 0), and a wrong result is still paid."
     : verification;
 
+/** The verdict of spot checks that disagree without a third opinion. */
+export const disputedVerdict = (verdicts: RunSummary["verdicts"]): RunSummary["verdicts"][number] | undefined =>
+  verdicts.find(({ outcome }) => outcome === "disputed");
+
 /**
  * The error of a run whose spot checks disagree without a third opinion; undefined for other runs.
  *
@@ -41,7 +45,7 @@ export function disputedFailure(
   { verdicts }: Pick<RunSummary, "verdicts">,
   out?: string,
 ): Error | undefined {
-  const disputed = verdicts.find(({ outcome }) => outcome === "disputed");
+  const disputed = disputedVerdict(verdicts);
   const details = { jobId, suspects: disputed?.suspects };
   const hint =
     disputed?.suspects.length === 0

@@ -11,6 +11,7 @@ import { Assignment } from "../reuse/assignment.ts";
 import type { RerunOptions, RerunPlan } from "../reuse/rerun.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { missingOthers } from "./coverage.ts";
+import type { Finality } from "./finality.ts";
 import { ResultsFolder } from "./folder.ts";
 import { indexText } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
@@ -67,8 +68,9 @@ export async function writeUnposted(
     (run, index) => run.id.startsWith("0x") && plan?.tasks.some((task) => task.reused?.run === index),
   )?.id;
   const ok = failed.length + missing === 0;
+  const finality: Finality = { final: windowEnd === undefined, windowEnd: windowEnd ?? null };
   context.out.result(
-    { ok, posted: false, jobId, seed, out, samplesFile, tasks, written, reused, missing, failed, windowEnd },
+    { ok, posted: false, jobId, seed, out, samplesFile, tasks, written, reused, missing, failed, ...finality },
     pairs([
       ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
       ["by sample", bySample],

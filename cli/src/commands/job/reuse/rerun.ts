@@ -94,7 +94,7 @@ export async function planRerun(
   if (state === undefined) return wait && (await isUnused(out, inputs.files)) ? { ...whole, out } : whole;
   if (latestRun(state).command === undefined && folder.holdsResults(state)) return whole;
 
-  const waiting = wait ? options : { ...options, early: true };
+  const waiting = wait ? options : { ...options, final: false };
   const keyed = options.key === undefined ? undefined : await conun.find(options.key, { signal });
   const resumed = await resumedJob(state, command, keyed?.id);
   if (resumed !== undefined) {

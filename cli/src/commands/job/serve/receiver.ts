@@ -58,7 +58,7 @@ export class Receiver implements Followed {
     };
     // A trusted lab streams results only under its default checks, which spare a job of one task.
     const { check: _, ...byDefault } = options;
-    const settings = { ...(deliversEarly ? byDefault : options), early: true };
+    const settings = { ...(deliversEarly ? byDefault : options), final: false };
     using screen = new JobScreen(context, conun);
     const summary = await showRun(screen, conun, job, { streams: true, write }, settings);
     if (last === undefined) throw await job.unsolved(1, { signal });

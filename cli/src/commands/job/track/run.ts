@@ -12,7 +12,6 @@ import {
 import type { CheckOptions, RunEvent, RunPolicy } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { feeCap } from "../../../connect.ts";
-import type { Context } from "../../../globals.ts";
 import { labLeavingText } from "../../../lab/summary.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import { quotedEnd } from "../../../output/words.ts";
@@ -59,11 +58,6 @@ export interface RunSettings extends WaitingOptions {
   readonly hasTrial?: boolean;
 }
 
-/** Whether a command ends before its results are final: by default, only if a person watches both of its outputs. */
-export function endsEarly({ out }: Pick<Context, "out">, { early, final }: WaitingOptions): boolean {
-  return early === true || (final !== true && out.live && process.stdout.isTTY === true);
-}
-
 export async function showRun(
   screen: JobScreen,
   conun: Conun,
@@ -73,8 +67,7 @@ export async function showRun(
 ): Promise<RunSummary> {
   const { context } = screen;
   const { client } = conun;
-  const { settle = true, confidence, maxCoins, repost, revealed = false } = settings;
-  const stays = !endsEarly(context, settings);
+  const { settle = true, confidence, maxCoins, repost, revealed = false, final: stays = false } = settings;
   const comparison = await comparisonOf(job.id, settings, context.signal);
   const policy: RunPolicy = {
     until: revealed ? "revealed" : stays ? "final" : "checked",
