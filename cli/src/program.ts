@@ -5,6 +5,7 @@ import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { acceptImageCommand } from "./commands/job/containers/options.ts";
 import { addCompareOptions, addConfidenceOption, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
+import { shortenHelp } from "./commands/job/help.ts";
 import { nameJobInHint } from "./commands/job/hints.ts";
 import { addresses, addWaitingOptions, amount, compute, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
@@ -385,6 +386,7 @@ export function createProgram(
 
   program.commandsGroup("Help:").helpCommand(true);
   addExamples(program, EXAMPLES, OVERVIEW);
+  for (const command of [run, map, estimate, retry]) shortenHelp(command);
 
   for (const command of everyCommand(program)) {
     if (!hasOption(command, "--arg")) continue;

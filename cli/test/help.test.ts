@@ -3,6 +3,7 @@ import { expect } from "chai";
 import type { Command } from "commander";
 import { repeatEveryOption } from "../../test/lib/repeated-options.ts";
 import { createProgram } from "../src/program.ts";
+import { conun } from "./lib/cli.ts";
 
 const newProgram = (): Command => createProgram(new AbortController().signal);
 
@@ -18,6 +19,8 @@ function helpOf(command: Command): string {
 
 const examplesOf = (command: Command): string[] =>
   /^Examples:\n((?: {2}.*\n)+)/m.exec(helpOf(command))?.[1]?.trim().split(/\n +/) ?? [];
+
+const flagsIn = (help: string): string[] => help.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [];
 
 /** Parses a command line with the real commands and options, and returns the command that would run. */
 function parse(line: string): Command | undefined {
@@ -73,6 +76,21 @@ describe("conun --help", () => {
       }
     }
   });
+
+  for (const name of ["map", "run", "estimate", "retry"]) {
+    it(`shows the everyday options of job ${name}, and all of them with --help-all`, async () => {
+      const [short, full] = [await conun(["job", name, "--help"]), await conun(["job", name, "--help-all"])];
+      expect([short.code, full.code, full.stderr]).to.deep.equal([0, 0, ""]);
+      expect(flagsIn(short.stdout)).to.include.members(["--budget", "--native", "--yes"]).and.have.length.below(26);
+      expect(short.stdout.trimEnd().split("\n").at(-1)).to.include(`conun job ${name} --help-all`);
+
+      const program = newProgram();
+      const job = program.commands.find((command) => command.name() === "job") ?? expect.fail();
+      const { options } = job.commands.find((command) => command.name() === name) ?? expect.fail();
+      const all = [...options, ...program.options].filter(({ hidden }) => !hidden).map(({ long }) => long);
+      expect(flagsIn(full.stdout)).to.have.members([...all, "--help"]);
+    });
+  }
 
   it("would notice an example that does not parse", () => {
     expect(() => parse("conun job list --newest")).to.throw("unknown option");

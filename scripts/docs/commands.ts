@@ -4,7 +4,7 @@ import { prose, table } from "./page.ts";
 export type Command = ReturnType<typeof createProgram>;
 type Option = Command["options"][number];
 
-/** Some top-level commands of a program, with their subcommands, arguments and options, as `--help` has them. */
+/** Some top-level commands of a program, with their subcommands, arguments and options, as their full help has them. */
 export function commandsSection(program: Command, chosen: readonly Command[] = program.commands): string {
   const commands = chosen.flatMap((command) => leavesOf(command, [program.name(), command.name()]));
   const index = commands.map(({ call, command }) => [`[\`${call}\`](#${anchorOf(call)})`, command.description()]);

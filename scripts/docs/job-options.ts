@@ -68,7 +68,7 @@ function fieldRow(name: FieldName): string[] {
 export const jobOptionsPage: Page = {
   file: "docs/reference/job-options.md",
   make: () => `${heading("Job options")}
-Every front end checks a job against these tables before it uploads anything. \`conun job map --help\` describes each option and its default.
+Every front end checks a job against these tables before it uploads anything. \`conun job map --help-all\` describes each option and its default.
 
 ## Allowed combinations
 
