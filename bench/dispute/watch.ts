@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { type AllotmentId, batchRange, type Hex, type JobSpec, NOBODY, type ResultRoot, ZERO_HASH } from "@conun/sdk";
+import { type AllotmentId, batchRange, type Hex, type JobSpec, NOBODY, type ResultRoot } from "@conun/sdk";
 import type { AssignmentState } from "@conun/sdk/internal";
 import { untouched } from "@conun/sdk/protocol";
 import { buildManifestUri, httpStorage, publishInputs, publishJobManifest, publishProgram } from "@conun/sdk/storage";
@@ -79,7 +79,7 @@ export async function watchRows({ log }: { log(line: string): void }): Promise<R
       const { resultRoot, totalSteps } = resultOf(firstTask, outcomes);
       const seen = performance.now();
       const suspect = suspectOf(job, batch, resultRoot, totalSteps);
-      const { verdict } = await watcher.inspect(suspect, { sample: 1, seed: ZERO_HASH, stepMs: () => 60_000, signal });
+      const { verdict } = await watcher.inspect(suspect, { stepMs: () => 60_000, signal });
       looking += performance.now() - seen;
       await run();
       if (verdict !== "right") throw new Error(`batch ${batch} is said to be ${verdict}`);

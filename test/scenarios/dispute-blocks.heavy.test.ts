@@ -30,7 +30,7 @@ describeDisputes(
       const watch = await market.hire({
         name: "watcher",
         watches: true,
-        config: { watch: ["share = 1", "cores = 1"] },
+        config: { watch: ["share = 1"] },
       });
       await watch.start();
       const liars = await Promise.all(PLAYED.map(() => Hand.hire(market, STAKE)));

@@ -501,7 +501,7 @@ export function compose({
       new SeedKeeper({ ...shared, profit }),
       new ProfitLog({ ...shared, status: () => reporter.profit() }),
       stateCheck,
-      new Sampler({ ...shared, batchReader, claims }),
+      new Sampler({ ...shared, batchReader, claims, maxEventsPerSecond: modules.maxEventsPerSecond }),
       upgrade,
       new FreeHours(shared),
       new Pruner({ ...shared, database }),

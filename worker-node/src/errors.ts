@@ -155,8 +155,8 @@ export const workerErrors = {
   },
   REPLAY_DIFFERS: {
     exit: exitCode.verification,
-    what: "The interpreter and the engine gave different results for a task, so one of them is faulty. The worker releases the batch.",
-    hint: "Send in the report and the input saved beside it, and test this machine's memory.",
+    what: "The interpreter and the engine gave different results for a task, so one of them is faulty. The worker challenges nothing with that result.",
+    hint: "Report the job and the task, and test this machine's memory.",
   },
   NOTHING_TO_WATCH: {
     exit: exitCode.usage,

@@ -64,6 +64,8 @@ export interface WorkerModules {
   readonly reportsLoad?: boolean | undefined;
   /** @internal Whether the whole network runs on this machine. The worker then reports its state as on a closed network. */
   readonly isLocal?: boolean | undefined;
+  /** @internal The rate of market events above which it follows only a sample of large jobs; for tests. */
+  readonly maxEventsPerSecond?: number | undefined;
 }
 
 export interface Worker {

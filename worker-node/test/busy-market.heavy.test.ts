@@ -19,10 +19,11 @@ describe("workers that follow only a sample of a busy job", function () {
 
   async function start(n: number, dataDir = stage.folder()) {
     const log = pino({ level: "info" }, { write: (line: string) => void said.push(`${n} ${JSON.parse(line).msg}`) });
-    const worker = await createWorker({
+    const options = {
       ...{ operator: stage.wallet(2 * n + 2), rpc: stage.node.url, deployment: stage.deployment },
-      ...{ dataDir, lockDir: dataDir, log, config: { work: { cores: 1, max_events_per_second: 0.1 } } },
-    });
+      ...{ dataDir, lockDir: dataDir, log, config: { work: { cores: 1 } } },
+    };
+    const worker = await createWorker(options, { maxEventsPerSecond: 0.1 });
     workers.push(worker);
     await worker.start();
     return { worker, dataDir };

@@ -110,6 +110,14 @@ describe("conun-worker, the command", function () {
     expect(watching.checks.filter(({ level }) => level === "fail").map(({ name }) => name)).to.deep.equal(["gas"]);
   });
 
+  it("warns once in doctor of a removed key in a stored file", async () => {
+    const file = join(folder, "stored.toml");
+    writeFileSync(file, "[work]\nreplay_share = 0.1\n");
+    const { out } = await run(["doctor"], { CONUN_WORKER_CONFIG: file, CONUN_NETWORK: "nowhere" });
+    expect(out).to.match(/^ok +config: .*stored\.toml/m);
+    expect(out.match(/^warn +config: work\.replay_share is no longer a setting/gm), out).to.have.length(1);
+  });
+
   it("tries the password in doctor, and names the file of a wrong one", async () => {
     const file = join(folder, "wallet-password");
     writeFileSync(file, "another horse\n", { mode: 0o600 });

@@ -42,7 +42,7 @@ export function describeUnattended(title: string, kills: readonly number[]): voi
         const watch = await market.hire({
           name: "watcher",
           watches: true,
-          config: { watch: ["share = 1", "cores = 1"] },
+          config: { watch: ["share = 1"] },
         });
         await watch.start();
         const {

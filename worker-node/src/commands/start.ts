@@ -95,6 +95,8 @@ async function runWorker(context: CommandContext, role: Role): Promise<void> {
   const isPlain = isRead && (await isLabNetwork(network, signal));
   const log = createLog(level, isPlain ? labLines() : undefined);
   if (loaded.strangers.length > 0) log.warn({ variables: loaded.strangers }, "ignoring unknown CONUN_* variables");
+  if (loaded.removedKeys.length > 0)
+    log.warn({ file: loaded.file }, `ignoring settings that no longer exist: ${loaded.removedKeys.join(", ")}`);
   spareMemory(signal);
   let next = await serve(context, role, { network, operator, log, isPlain, isFirst: true });
   while (next !== undefined && !signal.aborted)

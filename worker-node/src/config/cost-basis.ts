@@ -1,5 +1,5 @@
 import { type Client, CON } from "@conun/sdk";
-import { CORE_WATTS, coinsPerConOf, ratesOf } from "@conun/sdk/protocol";
+import { BOND_RISK, CORE_WATTS, coinsPerConOf, GAS_RESERVE, ratesOf } from "@conun/sdk/protocol";
 import type { CostBasis } from "../strategy/reckoning.ts";
 import type { Config } from "./schema.ts";
 
@@ -32,7 +32,7 @@ export function costBasisOf(
     coinsPerCon: playMoney && own === undefined ? undefined : coins,
     perCoreHour: perHour === undefined ? undefined : BigInt(Math.round(perHour * Number(CON))),
     coresPerGpu: cost.gpu_watts / (watts || CORE_WATTS),
-    ...{ gasReserve: cost.gas_reserve, risk: cost.risk, atALoss: price.at_a_loss, playMoney },
+    ...{ gasReserve: GAS_RESERVE, risk: BOND_RISK, atALoss: price.at_a_loss, playMoney },
     money: perCon === undefined ? { currency: "CON", perCon: 1 } : { currency, perCon },
   };
 }

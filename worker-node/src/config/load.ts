@@ -12,6 +12,7 @@ import {
 import { useInvitation } from "@conun/sdk/internal";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
+import { withoutRemovedKeys } from "./removed.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";
 
 /** Where a configuration comes from, weakest first: file, `CONUN_*` variables, flags. */
@@ -35,6 +36,8 @@ export interface LoadedConfig {
   readonly databaseFile: string;
   /** `CONUN_*` variables that mean nothing to the worker. */
   readonly strangers: readonly string[];
+  /** Keys of the file that are no longer settings. */
+  readonly removedKeys: readonly string[];
   /** To read it again. */
   readonly sources: ConfigSources;
 }
@@ -109,6 +112,7 @@ function loadWith({ path, values: fromFile }: ConfigFile, sources: ConfigSources
     keyFile: resolve(config.key.file ?? paths.key),
     databaseFile: join(stateDir, "worker.db"),
     strangers: strangersIn(env),
+    removedKeys: withoutRemovedKeys(fromFile ?? {}).removed,
     sources,
   };
 }
@@ -124,7 +128,8 @@ function strangersIn(env: Environment): string[] {
 }
 
 /** Checks a configuration and fills in its defaults. Throws WorkerError CONFIG_INVALID naming the keys. */
-export function parseConfig(values: ConfigInput, source = "the configuration"): Config {
+export function parseConfig(given: ConfigInput, source = "the configuration"): Config {
+  const { values } = withoutRemovedKeys(given);
   const result = configSchema.safeParse(values);
   if (result.success) return configSchema.parse(withSegmentLimits(values));
   const lines = problemsOf(result.error);

@@ -2,7 +2,6 @@ import { availableParallelism } from "node:os";
 import { listOf } from "@conun/cli-kit/internal";
 import { con } from "@conun/sdk";
 import { usableMemory } from "@conun/sdk/internal/node";
-import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
 import { parseHours, splitHours } from "../idle/hours.ts";
 import { mountsProblem } from "./mounts.ts";
@@ -122,11 +121,6 @@ export const configSchema = z
         max_task_seconds: positive.default(300),
         /** The same for a segment of a long task. If only `work.max_task_seconds` is set, that applies. */
         max_segment_seconds: positive.default(1800),
-        /**
-         * Market events a second, averaged over 15 s, above which the worker follows only its own batches and a sample of
-         * the others in jobs of more than 256 batches. A worker that watches or defends others always reads everything.
-         */
-        max_events_per_second: positive.default(64),
         /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
         /** Maximum output limit of a task. */
@@ -152,13 +146,6 @@ export const configSchema = z
          * about two blocks of short tasks, and no long ones.
          */
         lookahead_seconds: positive.default(15),
-        /**
-         * Fraction of tasks, 0 to 1, to run again on the reference interpreter before committing to the result. A
-         * replay takes ten times as long as the task, or fifty times with less than 512 MiB per process. If the results
-         * differ, the worker releases the batch and writes a report to `reports` in `state_dir`. Tasks above 2 * 10^10
-         * steps are skipped.
-         */
-        replay_share: z.coerce.number().min(0).max(1).default(0),
       })
       .prefault({}),
     containers: z
@@ -277,15 +264,8 @@ export const configSchema = z
          * Fraction of results to verify, 0 to 1. A result with four times the stake is verified four times as often.
          */
         share: z.coerce.number().min(0).max(1).default(0.25),
-        /** Fraction of a result's tasks to run again. Below 1, a single wrong task may be missed. */
-        sample: z.coerce.number().gt(0).max(1).default(1),
-        /** Results for these requesters, and all segments of their long runs, are verified first, always and in full. */
+        /** Results for these requesters, and all segments of their long runs, are always verified, and first. */
         requesters: listOf(address).default([]).transform(lower),
-        /**
-         * Verification tasks to run in parallel. The worker's own tasks have priority. Default: half of `work.cores`,
-         * all with `watch`.
-         */
-        cores: count.optional(),
         /** Skip results that take longer than this to verify. */
         max_batch_seconds: positive.default(3600),
         /**
@@ -407,15 +387,6 @@ export const configSchema = z
         gpu_watts: positive.default(300),
         /** Value of one CON, in the same currency. Default: the network's rate. */
         con_price: money.optional(),
-        /**
-         * Safety margin: the fraction by which gas may rise between claim and payment with the batch still profitable.
-         */
-        gas_reserve: z.coerce.number().min(0).max(100).default(GAS_RESERVE),
-        /**
-         * Probability, 0 to 1, of losing a batch's bond because this machine fails or is offline. Counted whenever gas
-         * is.
-         */
-        risk: z.coerce.number().min(0).max(1).default(BOND_RISK),
       })
       .refine(
         ({ per_kwh, con_price }) =>

@@ -26,12 +26,15 @@ export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Chec
   ];
 }
 
-function config({ file, strangers }: LoadedConfig): CheckResult[] {
+function config({ file, strangers, removedKeys }: LoadedConfig): CheckResult[] {
   const where = file === undefined ? "no file, defaults only" : file;
   const rest = strangers.map((name) =>
     warn("config", `${name} is set, but the worker has no such setting`, "Correct its name or unset it."),
   );
-  return [ok("config", where), ...rest];
+  const removed = removedKeys.map((key) =>
+    warn("config", `${key} is no longer a setting, and has no effect`, `Remove it from ${file}.`),
+  );
+  return [ok("config", where), ...removed, ...rest];
 }
 
 function folders(loaded: LoadedConfig): CheckResult[] {

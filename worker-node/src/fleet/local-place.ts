@@ -2,7 +2,7 @@ import PQueue from "p-queue";
 import { Component } from "../component.ts";
 import type { RunGate } from "../idle/gate.ts";
 import type { Execute, Task } from "../runtime/execute.ts";
-import { MAX_REPLAYED_STEPS } from "../runtime/replay.ts";
+import { MAX_REPLAYED_STEPS } from "../runtime/execute.ts";
 import { HandedBack, type Place, type Timed } from "./dispatcher.ts";
 import { OWN } from "./status.ts";
 

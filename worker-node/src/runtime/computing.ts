@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { TracePool } from "@conun/vm/internal/pool";
 import { createPool } from "@conun/vm/pool";
@@ -22,7 +21,6 @@ import type { WorkerModules } from "../worker.ts";
 import { Computer } from "./computer.ts";
 import { Containers } from "./containers.ts";
 import { poolExecute, poolReplay } from "./execute.ts";
-import { replaying } from "./replay.ts";
 import { IdleRepeats } from "./self-test/idle-repeats.ts";
 import { passesSelfTest } from "./self-test/known-answer.ts";
 import { Soundness } from "./self-test/soundness.ts";
@@ -69,7 +67,7 @@ function runnerOf(pool: Runner, containers: Containers): Runner {
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
 export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
   const { directory, idleMs, keeper, log, policy } = given;
-  const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
+  const { cores, max_memory_mib: memoryMiB } = config.work;
   const pool = (modules.pool ?? createPool)({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), cache: cacheDir, idleMs });
   const replay = poolReplay(pool);
@@ -87,11 +85,9 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     ...{ onChange: () => onGate(), machine: modules.machine ?? thisMachine },
   });
   const honest = new IdleRepeats({ execute: soundness.repeating(hardware), cores, soundness, signal }).execute;
-  const execute = replaying(modules.execute?.(honest) ?? honest, {
-    ...{ share, replay, folder: join(dataDir, "reports"), log },
-  });
+  const execute = modules.execute?.(honest) ?? honest;
   // Looks at results of others leave the worker's own tasks cores.
-  const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));
+  const concurrency = works ? Math.max(1, Math.floor(cores / 2)) : cores;
   const own = new Computer(execute, cores + 1, ownGate.workingMs, concurrency, cores, () => containers.capacity);
   const publicBooks = openPublicBooks(given.database, works && config.public?.enabled ? config.public : undefined);
   const scheduler: Scheduler | undefined =

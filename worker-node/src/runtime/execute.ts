@@ -144,12 +144,18 @@ async function runTogether(
   }
 }
 
+/** Runs a task on the interpreter. Fails with WorkerError `HOST_FAILURE` where this machine cannot do it. */
+export type Replay = (task: Task, signal: AbortSignal) => Promise<ExecutedTask>;
+
+/** Tasks that took more steps are not replayed: the interpreter would need minutes. */
+export const MAX_REPLAYED_STEPS = 20_000_000_000n;
+
 /**
  * Runs tasks on the interpreter, in the same processes: its memory is capped as a task's is, and an abort ends the
  * process.
  */
-export function poolReplay(pool: Pool) {
-  return (task: Task, signal: AbortSignal): Promise<ExecutedTask> => {
+export function poolReplay(pool: Pool): Replay {
+  return (task, signal) => {
     const execution = executionOf({ ...task, timeoutSeconds: REPLAY_SECONDS }, signal);
     const { region, limits } = execution;
     return withHostFailure(signal, () => pool.replay(task.programId, region, limits, runOptions(execution)));

@@ -10,6 +10,8 @@ import { Sample } from "../strategy/sample.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";
 
+/** Market events a second, above which the busiest jobs are sampled. */
+const MAX_EVENTS_PER_SECOND = 64;
 /** Seconds over which events are counted. */
 const LOAD_SECONDS = 15;
 /** Milliseconds between two scans for work, and between two in a job that has lately had none. */
@@ -36,6 +38,7 @@ interface SamplerParts
   > {
   readonly batchReader: BatchReader;
   readonly claims: Pick<NotedClaims, "all">;
+  readonly maxEventsPerSecond: number | undefined;
 }
 
 /**
@@ -64,7 +67,7 @@ export class Sampler extends Component<SamplerParts> implements Service {
     const loads = [...market.jobs]
       .filter(({ sample }) => sample === undefined)
       .map((job) => ({ job, events: sumOf(this.#load.filter((one) => one.job === job.id)) }));
-    if (sumOf(loads) <= config.work.max_events_per_second * LOAD_SECONDS) return;
+    if (sumOf(loads) <= (this.parts.maxEventsPerSecond ?? MAX_EVENTS_PER_SECOND) * LOAD_SECONDS) return;
     const large = loads.filter(({ job, events }) => events > 0 && batchCount(job.spec) > SCAN_BATCHES);
     const job = large.sort((a, b) => b.events - a.events)[0]?.job;
     if (job === undefined) return;

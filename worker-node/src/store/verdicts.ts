@@ -8,7 +8,7 @@ import { type Fields, Table } from "./table.ts";
 export type Verdict =
   /** It is what everybody gets. */
   | "right"
-  /** The tasks that were looked at are. */
+  /** Only in stored journals: a sample of its tasks was right. */
   | "sampled-right"
   /** Some positions are not: they are challenged. */
   | "wrong"

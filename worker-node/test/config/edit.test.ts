@@ -27,9 +27,14 @@ describe("a configuration that a program changes", () => {
     for (const [before, after] of cases) expect(withSettings(before, night)).to.equal(after);
   });
 
+  it("changes a file that has a removed key", () => {
+    const before = "[work]\nreplay_share = 0.1\ncores = 1\n";
+    expect(withSettings(before, { "work.cores": 2 })).to.equal("[work]\nreplay_share = 0.1\ncores = 2\n");
+  });
+
   it("changes the key of the right section, and corrects a value that is invalid", () => {
-    const before = '[watch]\ncores = 1 # a\n[work]\ncores = "many" # b\n';
-    expect(withSettings(before, { "work.cores": 2 })).to.equal("[watch]\ncores = 1 # a\n[work]\ncores = 2 # b\n");
+    const before = '[fleet]\nport = 1 # a\n[monitor]\nport = "many" # b\n';
+    expect(withSettings(before, { "monitor.port": 2 })).to.equal("[fleet]\nport = 1 # a\n[monitor]\nport = 2 # b\n");
   });
 
   it("says the right values however it was laid out", () => {

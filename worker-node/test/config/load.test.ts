@@ -32,6 +32,17 @@ describe("configuration", () => {
     expect(loaded.lockDir).to.equal(join(folder, "locks"));
   });
 
+  it("loads a stored file with removed keys, and names them", () => {
+    const work = "[work]\ncores = 3\nreplay_share = 0.1\nmax_events_per_second = 8\n";
+    const loaded = load(`${work}[watch]\nsample = 0.5\ncores = 1\n[cost]\nrisk = 0.01\ngas_reserve = 1\n`);
+    expect(loaded.config).to.deep.equal(load("[work]\ncores = 3\n").config);
+    expect(loaded.removedKeys).to.have.members([
+      ...["work.replay_share", "work.max_events_per_second", "watch.sample", "watch.cores"],
+      ...["cost.risk", "cost.gas_reserve"],
+    ]);
+    expect(() => load("[work]\nreplay_shares = 0.1\n")).to.throw(WorkerError, "replay_shares");
+  });
+
   it("lets variables win over the file and flags over both", () => {
     const text = `rpc = ["http://a:1"]\n[work]\ncores = 3\nmax_task_seconds = 7\n[price]\nper_task = 0.25\n`;
     const { config } = load(

@@ -4,7 +4,6 @@ import { expect } from "chai";
 import { parseConfig } from "../../src/config/load.ts";
 import { policyOf } from "../../src/config/policy.ts";
 import { createLog } from "../../src/log.ts";
-import { replaying } from "../../src/runtime/replay.ts";
 import { TestedComputer } from "../../src/runtime/self-test/tested-computer.ts";
 import { BatchRunner } from "../../src/services/work/batch-runner.ts";
 import { ClaimCheck } from "../../src/services/work/claim-check.ts";
@@ -134,9 +133,6 @@ describe("a container job", () => {
 
   it("is never run a second time", async () => {
     const task = { executable, index: 0n };
-    const { signal } = new AbortController();
-    const execute = replaying(async () => ({ steps: 1n }), { share: 1, replay: () => expect.fail("replayed") });
-    await execute(task, signal);
     const tested = new TestedComputer({
       soundness: { require: () => undefined, confirm: () => undefined, requireNoFault: () => undefined },
       computer: { run: ({ tasks }) => ({ outcomes: [], twice: tasks.filter(({ twice }) => twice).length }) },

@@ -36,10 +36,10 @@ describe("the watcher", () => {
       verdicts: { counts: () => [], put: (look: Look) => void skipped.push(look) },
       inspector: { inspect: () => Promise.reject(new Error("it does not come to that")) },
       choice: {
-        ...{ passed: 0, policy: POLICY, secret: word(4) },
+        ...{ passed: 0, policy: POLICY },
         choose: () => (skipped.length > 0 ? [] : suspectsOf(job, batch, POLICY, undefined)),
       },
-      config: { watch: { sample: 1 } },
+      config: { watch: {} },
     };
     const watcher = new Watcher(parts as never);
     watcher.takeUp();

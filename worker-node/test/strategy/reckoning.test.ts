@@ -75,7 +75,7 @@ describe("the reckoning of batches", () => {
   });
 
   it("tells by the hour what electricity asks for, and counts a bond's risk with its gas", () => {
-    const basis = basisOn(UNKNOWN, { cost: { per_kwh: "1 USD", con_price: "0.03 USD", risk: 0.001 } });
+    const basis = { ...basisOn(UNKNOWN, { cost: { per_kwh: "1 USD", con_price: "0.03 USD" } }), risk: 0.001 };
     const load = loadOf(1, { steps: 10n ** 9n, seconds: 3600 }, con("0.1"));
     const reckoning = reckon(dealAt("0"), [load], basis, undefined);
     expect(reckoning).to.include({ gas: 0n, risk: 0n });

@@ -5,7 +5,7 @@ import { type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
 import { Component } from "../../component.ts";
 import type { OwnResults } from "../../store/own-results.ts";
 import type { Verdict } from "../../store/verdicts.ts";
-import { drawOfBatch, type Suspect } from "../../strategy/watch.ts";
+import type { Suspect } from "../../strategy/watch.ts";
 import { within } from "../../within.ts";
 import type { Shared } from "../service.ts";
 import type { Recomputed, Recomputer } from "./recomputer.ts";
@@ -14,9 +14,6 @@ import type { Recomputed, Recomputer } from "./recomputer.ts";
 const LEAST_FETCH_MS = 2_000;
 
 interface Inspection {
-  /** Share of tasks that are run; all count where the worker's own result of the batch is there already. */
-  readonly sample: number;
-  readonly seed: Hex;
   /** Milliseconds that a step which a challenge can do without may take, if it starts now. */
   readonly stepMs: () => number;
   readonly signal: AbortSignal;
@@ -41,19 +38,13 @@ interface InspectorParts extends Pick<Shared, "storages" | "timeoutMs"> {
 /** Compares results of others with what their tasks give here. */
 export class Inspector extends Component<InspectorParts> {
   /**
-   * Compares equal results of a batch with what its tasks give here. Where a whole batch was run and gives the root,
+   * Compares equal results of a batch with what its tasks give here. Where they give the root,
    * nothing has to be fetched; otherwise the leaves are.
    *
    * @throws MaterialError, WorkerError `HOST_FAILURE`, `REPLAY_DIFFERS`, or the signal's reason.
    */
   async inspect(suspect: Suspect, inspection: Inspection): Promise<Finding> {
-    const { sample, signal } = inspection;
-    const { job, batch } = suspect;
-    const { count } = batchRange(job.spec, batch.batch);
-    const own = await this.#ownLeaves(suspect);
-    const tasks = own === undefined ? Math.max(1, Math.ceil(count * sample)) : count;
-    if (own === undefined && tasks < count) return this.#sampled(suspect, tasks, inspection);
-    const truth = own ?? (await this.parts.recomputer.whole(suspect, signal));
+    const truth = await this.truthOf(suspect, inspection.signal);
     if (this.#agrees(suspect, truth)) return finding("right", truth);
     const published = await this.#published(suspect, inspection);
     const found =
@@ -71,22 +62,6 @@ export class Inspector extends Component<InspectorParts> {
   /** The right root of a batch, of which all tasks are run for that. */
   async rootOf(suspect: Suspect, signal: AbortSignal): Promise<Hex> {
     return toHex(treeOf(await this.parts.recomputer.whole(suspect, signal)).root);
-  }
-
-  /** Looks at some tasks; for that the leaves have to be there. */
-  async #sampled(suspect: Suspect, tasks: number, inspection: Inspection): Promise<Finding> {
-    const { seed, signal } = inspection;
-    const { job, batch } = suspect;
-    const { count } = batchRange(job.spec, batch.batch);
-    const published = await this.#published(suspect, inspection);
-    // Who does not show what it says is looked at in full.
-    if (published === undefined) return this.inspect(suspect, { ...inspection, sample: 1 });
-    const start = Math.floor(drawOfBatch(seed, seed, batch.batch) * count);
-    const positions = Array.from({ length: tasks }, (_, i) => (start + Math.floor((i * count) / tasks)) % count);
-    const truth = await this.parts.recomputer.some(suspect, positions, signal);
-    const wrong = wrongOf(suspect, published, truth);
-    if (wrong.length === 0) return finding("sampled-right", truth, [], `${tasks} of ${count} tasks`);
-    return this.#confirmed(suspect, truth, wrong, inspection);
   }
 
   async #confirmed(

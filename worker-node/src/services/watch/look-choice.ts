@@ -27,7 +27,7 @@ interface LookChoiceParts
 /** Draws which results of others are looked at, so that nobody else can foresee it. */
 export class LookChoice extends Component<LookChoiceParts> {
   readonly policy: WatchPolicy;
-  readonly secret: Hex;
+  readonly #secret: Hex;
   #passed = 0;
   /** Usual value of results, and how many were seen. */
   #usual = 0n;
@@ -47,8 +47,8 @@ export class LookChoice extends Component<LookChoiceParts> {
       maxMemoryBytes: work.maxMemoryBytes,
     };
     const known = notes.get<Hex>(SECRET)?.value;
-    this.secret = known ?? toHex(randomBytes(32));
-    if (known === undefined) notes.set(SECRET, this.secret);
+    this.#secret = known ?? toHex(randomBytes(32));
+    if (known === undefined) notes.set(SECRET, this.#secret);
   }
 
   /** Batches that were passed over by the draw, since the start. */
@@ -85,7 +85,7 @@ export class LookChoice extends Component<LookChoiceParts> {
     if (!watch.enabled) return false;
     this.#seen++;
     this.#usual = usualAfter(this.#usual, this.#seen, value);
-    return urgent || isChosen(drawOfBatch(this.secret, job.id, batch.batch), this.policy.share, value, this.#usual);
+    return urgent || isChosen(drawOfBatch(this.#secret, job.id, batch.batch), this.policy.share, value, this.#usual);
   }
 }
 

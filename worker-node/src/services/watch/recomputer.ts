@@ -7,9 +7,8 @@ import { LRUCache } from "lru-cache";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
 import { remembered } from "../../remembered.ts";
-import { type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";
+import { MAX_REPLAYED_STEPS, type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, release } from "../../runtime/library.ts";
-import { MAX_REPLAYED_STEPS } from "../../runtime/replay.ts";
 import type { Suspect } from "../../strategy/watch.ts";
 import { within } from "../../within.ts";
 import type { Shared } from "../service.ts";
@@ -82,15 +81,15 @@ export class Recomputer extends Component<
     const key = `${job.id}/${batch.batch}`;
     const known = this.#truths.get(key);
     if (known !== undefined) return { ...known, coreSeconds: 0, steps: 0n };
-    const truth = await this.some(suspect, [...Array(batchRange(job.spec, batch.batch).count).keys()], signal);
+    const truth = await this.#run(suspect, signal);
     this.#truths.set(key, truth);
     return truth;
   }
 
-  /** The true leaves at some positions of a batch. */
-  async some(suspect: Suspect, positions: readonly number[], signal: AbortSignal): Promise<Recomputed> {
+  async #run(suspect: Suspect, signal: AbortSignal): Promise<Recomputed> {
     const { job, batch } = suspect;
-    const { firstTask } = batchRange(job.spec, batch.batch);
+    const { firstTask, count } = batchRange(job.spec, batch.batch);
+    const positions = [...Array(count).keys()];
     using _hold = this.parts.library.hold(job.spec.programId);
     const material = await this.#material(suspect, signal);
     const tasks: Task[] = [];

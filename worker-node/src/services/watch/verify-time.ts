@@ -32,14 +32,14 @@ export class VerifyTime extends Component<VerifyTimeParts> {
   }
 
   /**
-   * Seconds to run a share of a result's tasks. An estimate that does not fit always rests on a fresh slice of this very batch,
+   * Seconds to run a result's tasks. An estimate that does not fit always rests on a fresh slice of this very batch,
    * so a wrong one cannot keep later results from being verified.
    */
-  async seconds(suspect: Suspect, share: number, fits: (seconds: number) => boolean): Promise<number> {
+  async seconds(suspect: Suspect, fits: (seconds: number) => boolean): Promise<number> {
     const { concurrency, recomputer, signal } = this.parts;
     const { job, batch, results } = suspect;
     const { count } = batchRange(job.spec, batch.batch);
-    const perCore = share / Math.min(count, concurrency);
+    const perCore = 1 / Math.min(count, concurrency);
     const steps = Number(results[0]?.totalSteps ?? 0n);
     const bySteps = (): number => (perCore * steps) / (this.#speeds.peek(job.spec.programId) ?? Number(SLOWEST_STEPS));
     let seconds = bySteps();

@@ -151,21 +151,20 @@ export class Watcher
   }
 
   async #look(suspect: Suspect): Promise<void> {
-    const { choice, client, clock, config, inspector, signal, time } = this.parts;
-    const { job, batch, urgent } = suspect;
+    const { choice, client, clock, inspector, signal, time } = this.parts;
+    const { job, batch } = suspect;
     const end = await getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal });
     const window = { end, seconds: job.spec.challengeWindow };
     const stepMs = (): number => optionalStepMs(window, clock.now());
     // With the worker's own pay at stake, a challenge is tried up to the last moment.
     const left = (): number => (isOurs(suspect) && end > 0 ? end - clock.now() : secondsToVerify(window, clock.now()));
     const whyUnfit = (seconds: number) => unfitToWatch(suspect, choice.policy, { seconds, left: left() });
-    const sample = urgent ? 1 : config.watch.sample;
     try {
       // What was computed for a result of our own is not computed again.
-      const seconds = isOurs(suspect) ? 0 : await time.seconds(suspect, sample, (some) => whyUnfit(some) === undefined);
+      const seconds = isOurs(suspect) ? 0 : await time.seconds(suspect, (some) => whyUnfit(some) === undefined);
       const unfit = whyUnfit(seconds);
       if (unfit !== undefined) return this.#conclude(suspect, { verdict: "skipped", detail: unfit });
-      const finding = await inspector.inspect(suspect, { sample, seed: choice.secret, stepMs, signal });
+      const finding = await inspector.inspect(suspect, { stepMs, signal });
       time.record(suspect, finding);
       if (finding.verdict === "wrong" || finding.verdict === "withheld") {
         // Before the challenge tells everybody where to look; but a challenge in time matters more than its reward.
