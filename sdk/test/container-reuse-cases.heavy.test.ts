@@ -6,12 +6,8 @@ import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runti
 import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
-import { withLayers } from "../src/node/images/compose.ts";
-import { publishImage } from "../src/node/images/publish.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
-import { buildRImage } from "../src/node/images/r.ts";
 import { configOf } from "../src/node/images/read.ts";
-import { HAS_SENT_FILES } from "../src/node/images/script-files.ts";
 import { MIB, text } from "./support/containers.ts";
 import { countTasks, PAGES, reusedContainers, SETUP } from "./support/reused-containers.ts";
 import { wheelOf } from "./support/wheel.ts";
@@ -92,29 +88,6 @@ print(signal.getsignal(signal.SIGTERM) is stop); os.system(f"kill {os.getpid()}"
         expect([first.files, next.files], code).to.deep.equal([made, {}]);
         expect(next.container === first.container, code).to.equal(isKept);
       }
-    });
-  }
-
-  for (const [name, source] of Object.entries({
-    "main.py": 'print(open("d/a").read(), open("data/d/a").read())\nopen("new", "w").write("n")',
-    "main.R": 'cat(readLines("d/a"), readLines("data/d/a")); cat("\\n"); cat("n", file = "new")',
-  })) {
-    it(`links the sent files of ${name} and warns, where a worker does not provide them, as older ones do`, async () => {
-      const built = await (name === "main.R" ? buildRImage : buildPythonImage)(
-        join(folderOf({ [name]: source }), name),
-        {
-          files: folderOf({ "d/a": "sent" }),
-        },
-      );
-      const Env = (await configOf(built.config)).config.Env.filter((entry) => entry !== HAS_SENT_FILES);
-      const image = await publishImage(await withLayers(built, [], { Env }), containers().storage);
-      const program = await containers().program({ command: [], environment: { CONUN_FILES: "links" } });
-      const run = await load(encodeContainerProgram({ ...program, ...image }));
-      const [first, second] = [await run(), await run()];
-      for (const result of [first, second]) {
-        expect(result, result.log).to.deep.include({ ending: 0, stdout: "sent sent\n", files: { new: "n" } });
-      }
-      expect(first.log).to.include("conun: warning: this worker is of an older release");
     });
   }
 

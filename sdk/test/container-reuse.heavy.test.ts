@@ -99,7 +99,7 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
     expect(missingNetwork(Buffer.from(log)), log).to.include("tasks have none");
   });
 
-  it("ends a task whose packages cannot use its GPU, which an older worker may give it", async () => {
+  it("ends a task whose packages cannot use its GPU", async () => {
     const program = decodeContainerProgram(await build());
     const runWith = async (gpus, gpuToolkit) =>
       (await load(encodeContainerProgram({ ...program, gpus, gpuToolkit })))("print('ran')");

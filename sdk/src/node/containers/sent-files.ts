@@ -7,7 +7,7 @@ import { execute, isRoot, NOBODY } from "./host.ts";
 /** Where a layer has these files. It may be a link to the layer's /data. */
 export const SENT_FOLDER = "/opt/conun/sent";
 /**
- * An image with such files sets this variable: to `links` for a script, which otherwise makes links, and to `optional` for a
+ * An image with such files sets this variable: to `links` for a script, and to `optional` for a
  * command. A worker that provides the files replaces it with `copies` or `overlay`, and one that leaves them out with `none`.
  */
 export const SENT_VARIABLE = "CONUN_FILES";

@@ -39,8 +39,8 @@ export const rocmOfPackages = (versions: ReadonlyMap<string, string>): string | 
   /\+rocm(\d+\.\d+)/.exec(versions.get("torch") ?? "")?.[1];
 
 /**
- * Python that ends a task whose GPU is of no use to it, because many scripts would silently fall back to the CPU. Older workers
- * compare neither makers nor versions before they claim. Asking for CUDA's version does not open the card.
+ * Python that ends a task whose GPU is of no use to it, because many scripts would silently fall back to the CPU. A driver
+ * can break after its worker has offered the card. Asking for CUDA's version does not open the card.
  */
 export const GPU_CHECK = `def gpu_problem():
     if not any(os.path.exists("/dev/" + name) for name in ("nvidiactl", "kfd", "dri", "dxg")):

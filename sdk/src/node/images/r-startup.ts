@@ -1,10 +1,5 @@
 import { RESUME_VARIABLE } from "../containers/checkpoints/resume-variable.ts";
-import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { MOVING_IN_R } from "./moving.ts";
-import { OLDER_WORKER } from "./script-files.ts";
-
-/** Older workers accept links in /out only if they lead into /data. */
-export const LINKED_SOURCES = "/data/.script";
 
 /** `set.seed` takes only 31 bits, with which two tasks of a large job would draw the same numbers. */
 const SEEDING = `state <- 0
@@ -15,35 +10,14 @@ const SEEDING = `state <- 0
   }
   assign(".Random.seed", c(.Random.seed[1], 624L, as.integer(state - (2^31 - 1))), globalenv())`;
 
-/** Links stand for the sent files on an older worker, and for `data` if only a task's input names it. */
-const LINKING = `entries <- function(folders) setdiff(list.files(folders, all.files = TRUE, no.. = TRUE), basename("${LINKED_SOURCES}"))
-  merged <- character()
-  link <- function(folders, target) {
-    for (name in entries(folders)) {
-      found <- Filter(file.exists, file.path(folders, name))
-      place <- file.path(target, name)
-      if (sum(dir.exists(found)) > 1 && dir.create(place)) {
-        link(found, place)
-        merged <<- c(merged, place)
-      } else file.symlink(found[1], place)
-    }
-  }
-  names_data <- function() {
+/** A link stands for `data` if only a task's input names it. */
+const LINKING = `names_data <- function() {
     text <- c(charToRaw(paste("", commandArgs(TRUE), "", collapse = "")), readBin("/dev/stdin", "raw", 2^20))
     found <- grepRaw("[^[:alnum:]_/.-](\\\\./)?data/[[:alnum:]_.+-]+", text, all = TRUE, value = TRUE)
     any(file.exists(sub(".*data/", "/data/", vapply(found, function(one) rawToChar(one[-1]), ""))))
   }
-  count <- length(entries("/data"))
-  is_older <- Sys.getenv("${SENT_VARIABLE}") == "links"
-  if (is_older) {
-    if (count > 0 || length(list.dirs("${LINKED_SOURCES}")) > 1) message("${OLDER_WORKER}")
-    link(c("${LINKED_SOURCES}", if (count <= 4096) "/data"), "/out")
-    # A folder with nothing but links is no result.
-    reg.finalizer(globalenv(), onexit = TRUE, function(...) for (place in merged) {
-      if (all(nzchar(Sys.readlink(file.path(place, entries(place)))))) unlink(place, recursive = TRUE)
-    })
-  }
-  if (count > 0 && !file.exists("/out/data") && (is_older || names_data())) file.symlink("/data", "/out/data")`;
+  has_data <- length(list.files("/data", all.files = TRUE, no.. = TRUE)) > 0
+  if (has_data && !file.exists("/out/data") && names_data()) file.symlink("/data", "/out/data")`;
 
 /** `detectCores` reads the machine's list of processors, and no variable. */
 const COUNTING = `if (nzchar(Sys.getenv("MC_CORES"))) setHook(packageEvent("parallel", "onLoad"), function(...) {

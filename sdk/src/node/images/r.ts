@@ -16,7 +16,7 @@ import { FILE_TIME, type LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import type { RNeeds } from "./r-source.ts";
 import { sourcesOf } from "./r-sourced-files.ts";
-import { LINKED_SOURCES, R_STARTUP } from "./r-startup.ts";
+import { R_STARTUP } from "./r-startup.ts";
 import { configOf } from "./read.ts";
 import { HAS_SENT_FILES, scriptFileLayers } from "./script-files.ts";
 import { STARTUP_FOLDER } from "./startup.ts";
@@ -25,8 +25,6 @@ import type { TargetedOptions } from "./target.ts";
 const R_PACKAGE = /^(.*::)?(r|bioconductor)\b/;
 const ENVIRONMENT_FILES = ["environment.yml", "environment.yaml"];
 const PROFILE_PATH = `${STARTUP_FOLDER}/Rprofile`;
-/** On an older worker, the working folder is still empty when R opens the script. */
-const RUN_FIRST_FOUND = 'script=$1; shift; [[ -f $0 ]] && script=$0; exec Rscript "$script" "$@"';
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildRImage(path: string, options: TargetedOptions): Promise<LocalImage> {
@@ -54,14 +52,14 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const entries: LayerEntries = new Map([[PROFILE_PATH.slice(1), textEntry(R_STARTUP)]]);
   for (const [name, bytes] of texts) {
     const sent = name === basename(path) ? (place ?? name) : name;
-    for (const copy of [`${SCRIPT_FOLDER}/${name}`, `${SENT_FOLDER}/${sent}`, `${LINKED_SOURCES}/${name}`]) {
+    for (const copy of [`${SCRIPT_FOLDER}/${name}`, `${SENT_FOLDER}/${sent}`]) {
       entries.set(copy.slice(1), { bytes });
     }
   }
-  const script = `${SCRIPT_FOLDER}/${basename(path)}`;
+  const script = place === undefined ? `${SCRIPT_FOLDER}/${basename(path)}` : `/out/${place}`;
   return withLayers(image, [...data, await memoryLayer(entries, FILE_TIME)], {
     Env: [...((await configOf(image.config)).config?.Env ?? []), `R_PROFILE_USER=${PROFILE_PATH}`, HAS_SENT_FILES],
-    Cmd: place === undefined ? ["Rscript", script] : ["bash", "-c", RUN_FIRST_FOUND, `/out/${place}`, script],
+    Cmd: ["Rscript", script],
   });
 }
 

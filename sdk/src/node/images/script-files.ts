@@ -14,9 +14,6 @@ import type { TargetedOptions } from "./target.ts";
 export const HAS_SENT_FILES: string = `${SENT_VARIABLE}=links`;
 /** The path of the script in the working folder, if it is one of those files. */
 export const SCRIPT_VARIABLE = "CONUN_SCRIPT";
-/** What a task logs on a worker that ignores this. */
-export const OLDER_WORKER =
-  "conun: warning: this worker is of an older release, so the sent files are links, and walks through their folders miss them. Upgrade it.";
 const FOUND_TWICE =
   "so a search of its whole working folder finds each sent file twice. Give --files the folder that contains data";
 

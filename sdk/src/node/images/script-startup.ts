@@ -1,17 +1,13 @@
 import { ERROR_PREFIX } from "../../runtimes/container-result.ts";
 import { RESUME_VARIABLE } from "../containers/checkpoints/resume-variable.ts";
-import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
 import { SCRIPT_FOLDER } from "./file-places.ts";
 import { GPU_CHECK } from "./gpu-needs.ts";
 import { AWAIT_IN_PYTHON } from "./lingering.ts";
-import { OLDER_WORKER, SCRIPT_VARIABLE } from "./script-files.ts";
+import { SCRIPT_VARIABLE } from "./script-files.ts";
 import { PYTHON_STARTUP } from "./startup.ts";
 
-/**
- * Links stand for /data where the worker has not put its files into /out: all of them on an older worker, and `data` if only a
- * task's input names it. Before Python writes at or below a link, the link is replaced.
- */
+/** A link stands for `data` if only a task's input names it. Before Python writes at or below a link, the link is replaced. */
 const LINKS = `def link_entries(source, target):
     for name in os.listdir(source):
         if not os.path.lexists(f"{target}/{name}"):
@@ -32,8 +28,6 @@ def link_data_if_named():
     """Native libraries open files without an event."""
     if not has_data:
         return
-    if has_only_links:
-        return link_data()
     text = " ".join(map(repr, sys.argv)).encode()
     try:
         text += b" " + os.pread(0, SEARCHED_BYTES, 0)
@@ -142,7 +136,6 @@ def is_child_of_task():
 
 /** The `sitecustomize` of a script's image: docs/design/images.md, "Where a script finds its files". */
 export const SCRIPT_STARTUP: string = `${PYTHON_STARTUP}
-MAX_LINKS = 4096
 SEARCHED_BYTES = 2**20
 
 
@@ -157,8 +150,6 @@ ${NOTING}
 ${GPU_CHECK}
 
 has_data = os.path.isdir("/data")
-is_on_older_worker = os.path.isdir("${SENT_FOLDER}") and os.environ.get("${SENT_VARIABLE}") == "links"
-has_only_links = is_on_older_worker and len(os.listdir("/data")) <= MAX_LINKS
 # Processes that the script starts inherit this variable.
 if "CONUN_STARTED" not in os.environ:
     moved = os.environ.pop("${SCRIPT_VARIABLE}", "")
@@ -174,10 +165,6 @@ if "CONUN_STARTED" not in os.environ:
     require_usable_gpu()
     import random
     random.seed(os.environ.get("${RESUME_VARIABLE}") or os.environ.get("CONUN_SEED"))
-    if is_on_older_worker:
-        print("${OLDER_WORKER}", file=sys.stderr)
-    if has_only_links:
-        link_entries("/data", "/out")
     link_data_if_named()
 if has_data:
     sys.addaudithook(before_opening)

@@ -1,6 +1,5 @@
 // What conda packages and wheels expect of a Linux system. It is resolved apart from them, so that their pins cannot conflict with it.
 import { join } from "node:path";
-import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { entriesBelow, type LayerEntries } from "../packages/entries.ts";
 import type { Following } from "../packages/progress.ts";
 import { GLIBC } from "./base.ts";
@@ -30,9 +29,6 @@ const ACTIVATE = `#!/bin/bash
 activate() { for script in ${PREFIX}/etc/conda/activate.d/*.sh ${VARIABLES}; do . "$script"; done; }
 activate </dev/null >/dev/null 2>&1 || true
 `;
-/** A worker of an older release leaves this variable as it is. */
-const OLDER_WORKER_CHECK = `[[ $${SENT_VARIABLE} == optional && "$* $(export)" != */data* ]] &&
-  echo "conun: warning: this worker is of an older release, so the sent files are only in /data. Upgrade it." >&2`;
 /** bash calls this function for a missing command. The task's log gets the error also if the script discards it. */
 const NOT_FOUND = `command_not_found_handle() {
   echo "$0: line $BASH_LINENO: $1: command not found" >&2
@@ -49,7 +45,7 @@ const ACCOUNTS = [
 ] as const;
 const TEXTS = {
   // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n${NOT_FOUND}\n${LOAD_TRAP}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${NOT_FOUND}\n${LOAD_TRAP}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
   [TRAP_FILE]: TRAP,
   "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),

@@ -21,7 +21,7 @@ def main():
     del environment["CONUN_STARTED"]
     home, script_name = os.path.split(sys.argv[0])
     own = {name.removesuffix(".py") for name in os.listdir(home) if name != script_name and is_module(home, name)}
-    # Older workers have no channel. The script's own modules must take precedence over those that are loaded here.
+    # A container that is not reused has no channel. The script's own modules must take precedence over those that are loaded here.
     if not os.path.isdir(CHANNEL) or os.getppid() != 1 or own & sys.modules.keys() or os.listdir("/checkpoint"):
         os.execve(sys.executable, command, environment)
     mode = os.environ["${REUSE_VARIABLE}"]
