@@ -21,7 +21,7 @@ for (let n = Number(first); n < Number(first) + Number(count); n++) {
   const group = display !== "" && n === Number(first) ? "desk" : "default";
   const seat = new Seat({
     ...{ code: readJoinCode(code), id: n.toString(16).padStart(16, "0"), name: `seat-${n}`, group },
-    ...{ version: "0.2.0", stateDir: tmpdir(), log: createLog("silent") },
+    ...{ stateDir: tmpdir(), log: createLog("silent") },
     machine: () => new LinuxMachine(new X11Source(display)),
     openPool: () => lightPool(Number(seconds), busy, () => faulty.includes(n)),
   });

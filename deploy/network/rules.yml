@@ -56,3 +56,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} keeps job data that has too few copies."
           description: "`conun network status` says what to do."
+
+      - alert: ConunMemberProtocol
+        expr: conun_member_alert{kind="protocol"} == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} and another validator run releases that do not match."
+          description: "`conun network status` says what to do."

@@ -1,6 +1,6 @@
 // What the other packages of this repository share with this one. Not for users: it can change in any release.
 
-export { decide, directoriesFor, newSecretPair, reportFor } from "./access/administration.ts";
+export { decide, directoryFor, newSecretPair, reportFor } from "./access/administration.ts";
 export { admitAll, awaitsAdmission, backupTimeOf } from "./access/admission.ts";
 export { isPersonsName, newInvitation, revocationOf, usualStake, usualTerms } from "./access/invitations.ts";
 export { type AccessRecord, type Terms, USER_NAME } from "./access/records.ts";

@@ -17,7 +17,7 @@ import {
   requireBalance,
   transfer,
 } from "@conun/sdk";
-import { useInvitation } from "@conun/sdk/internal";
+import { PROTOCOL_HEADER, PROTOCOL_HEADERS, PROTOCOL_VERSION, useInvitation } from "@conun/sdk/internal";
 import {
   accountStatement,
   fetchLiveness,
@@ -123,12 +123,12 @@ describe("a closed network's gateways", function () {
     await post(client, { spec, hint: "" });
     return spec;
   }
-  async function sendRaw(url, signer, tx) {
+  async function sendRaw(url, signer, tx, headers = PROTOCOL_HEADERS) {
     const params = [
       await signer.signTransaction({ ...tx, gasLimit: 500_000, maxFeePerGas: 10n ** 10n, chainId: 31337 }),
     ];
     const body = JSON.stringify({ id: 1, method: "eth_sendRawTransaction", params });
-    return (await fetch(url, { method: "POST", body })).json();
+    return (await fetch(url, { method: "POST", headers, body })).json();
   }
   const give = (client, amount) => transfer(administrator, { to: client.address, amount: con(amount) });
   const upload = (url, bytes, headers = {}) =>
@@ -377,6 +377,26 @@ describe("a closed network's gateways", function () {
     const operator = Wallet.createRandom();
     await sendHeartbeat(url, operator);
     expect((await fetchLiveness([url], [operator.address])).get(operator.address).status).to.equal("online");
+  });
+
+  it("refuse the claims of another release, and nothing else that it sends", async () => {
+    const [url] = await invite("outdated", { stake: "1" });
+    const send = async (name, headers) => {
+      const signer = Wallet.createRandom();
+      await anvil.fund(signer.address, con("1"));
+      return sendRaw(url, signer, { to: deployment.market, data: MARKET.getFunction(name).selector }, headers);
+    };
+    expect((await send("claim", {})).error.message).to.include("Upgrade CONUN on this machine: it has protocol 1");
+    const newer = { [PROTOCOL_HEADER]: String(PROTOCOL_VERSION + 1) };
+    expect((await send("claimFreeAndCommit", newer)).error.message).to.include("Upgrade CONUN on the validator");
+    for (const name of ["commit", "reveal", "withdraw"]) expect(await send(name, {}), name).to.have.property("result");
+
+    const signer = Wallet.createRandom();
+    await anvil.fund(signer.address, con("1"));
+    const claim = { to: deployment.market, data: MARKET.getFunction("claim").selector, chainId: 31337 };
+    const signed = await signer.signTransaction({ ...claim, gasLimit: 500_000, maxFeePerGas: 10n ** 10n });
+    const { provider } = await clientOf(`${url}/rpc`);
+    expect((await provider.broadcastTransaction(signed)).from, "the SDK sends its number").to.equal(signer.address);
   });
 
   it("stop a worker's claims at its output quota, and its uploads at twice that", async () => {

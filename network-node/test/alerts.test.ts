@@ -1,7 +1,10 @@
 import { createServer } from "node:http";
 import { listen } from "@conun/cli-kit/internal";
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
 import { alertsOf, type Readings } from "../src/health/alerts.ts";
+import { readOthers } from "../src/health/probes.ts";
 import { askStatus } from "../src/health/status.ts";
 
 const GIB = 2 ** 30;
@@ -44,6 +47,25 @@ describe("a member's alerts", () => {
 });
 
 describe("another member's status", () => {
+  it("raises an alert if it is of another release", async () => {
+    const status = {
+      ...{ name: "oslo", country: "NO", account: ZeroAddress, isMember: true, block: 1, blockTime: 1 },
+      ...{ time: Math.round(Date.now() / 1000), isCatchingUp: false, peers: 0, connected: [], engines: {}, alerts: [] },
+    };
+    let protocol: number | undefined;
+    const server = createServer((_, response) => response.end(JSON.stringify({ ...status, protocol })));
+    const { url, stop } = await listen(server, 0, "127.0.0.1");
+    const seats = [{ ...status, url: url.slice(0, -1) }];
+    const alerts = async () => told({ others: await readOthers(seats, () => 1, new AbortController().signal) });
+    try {
+      expect(await alerts()).to.include(`protocol: Upgrade CONUN on ${seats[0].url}: it has protocol 1`);
+      protocol = PROTOCOL_VERSION;
+      expect(await alerts()).to.equal("");
+    } finally {
+      await stop();
+    }
+  });
+
   it("is plain text of a limited size, by that very member", async () => {
     const good = {
       ...{ name: "a\u001b[2Jb", country: "KR", account: "0xA", isMember: true, block: 1, blockTime: 1, time: 1 },

@@ -161,12 +161,13 @@ describe("images: publishing and fetching", () => {
     expect(await (await fetch(`${url}/v0/status`)).json()).to.include({ pins: 0 });
   });
 
-  it("refuses a storage service that cannot read the manifest, before any upload", async () => {
+  it("refuses a storage service of another release, before any upload", async () => {
     const { storage, traffic } = await connect((url) =>
       url.endsWith("/v0/status") ? Response.json({ addresses: [] }) : undefined,
     );
     const error = await failsWith("STORAGE_DENIED", publishImage(await readImage(layoutOf(large).folder), storage));
-    expect([error.hint, traffic.sent]).to.deep.equal(["Upgrade the storage service, or use another one.", 0]);
+    expect(error.message).to.match(/^Upgrade CONUN on http:\S+ it has protocol 1/);
+    expect(traffic.sent).to.equal(0);
   });
 
   it("refuses an image that is larger than the service's quota, before any upload", async () => {

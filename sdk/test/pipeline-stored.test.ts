@@ -110,7 +110,7 @@ describe("outputs that become inputs where they are stored", () => {
 
   it("are read here where the storage cannot join them", async () => {
     const job = await finishedJob(["a", "b"], 1, storage);
-    const refuse = () => Promise.reject(storageError("STORAGE_NOT_FOUND", "There is nothing at /v0/outputs."));
+    const refuse = () => Promise.reject(storageError("STORAGE_NOT_FOUND", "No provider has the bundle."));
     const answers = [{ joinOutputs: undefined }, { describeOutputs: refuse }];
     for (const answer of answers) {
       const older = altered(answer);

@@ -73,7 +73,7 @@ export function describeHeartbeats(c: Call): Response {
     return record && withReports ? { ...record, report: heartbeats.attachedBy(operator) } : record;
   };
   const workers = Object.fromEntries(operators.map((operator) => [operator, recordOf(operator)]));
-  return c.json({ nonce: heartbeats.nonce(), workers, takesReports: true }, 200, { "cache-control": "no-store" });
+  return c.json({ nonce: heartbeats.nonce(), workers }, 200, { "cache-control": "no-store" });
 }
 
 /** `GET /v0/heartbeats/loads?operators=A,B[&seconds=N]`: the CPU and memory use of these operators' machines. */

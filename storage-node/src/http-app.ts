@@ -1,5 +1,12 @@
 import { timingSafeEqual } from "node:crypto";
-import { SIGNATURE_HEADER, StorageError, type StorageErrorCode, storageError } from "@conun/sdk/internal/storage";
+import { PROTOCOL_HEADER, protocolMismatch } from "@conun/sdk/internal";
+import {
+  mismatchError,
+  SIGNATURE_HEADER,
+  StorageError,
+  type StorageErrorCode,
+  storageError,
+} from "@conun/sdk/internal/storage";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { sendExclusionList, takeExclusionList } from "./exclusion-routes.ts";
@@ -112,11 +119,11 @@ export function createApp(): Hono<Env> {
     .get("/v0/logs/:rest{.*}", noHead, admit(REQUESTS.logReads), (c) => logs.send(c))
     .post("/v0/logs/:rest{.*}", admit(REQUESTS.logUploads), (c) => logs.take(c))
     .get("/v0/mailbox/:rest/leases", noHead, listLeases)
-    .post("/v0/mailbox/:rest/leases", leases, exchangeLeases)
+    .post("/v0/mailbox/:rest/leases", sameProtocol, leases, exchangeLeases)
     .get("/v0/mailbox/:rest/results", noHead, admit(REQUESTS.streams), sendResults)
     .post("/v0/mailbox/:rest/closing", leases, takeClosing)
-    .get("/v0/mailbox/:rest/messages", noHead, admit(REQUESTS.streams), sendMessages)
-    .post("/v0/mailbox/:rest/messages", admit(REQUESTS.leases), takeMessage)
+    .get("/v0/mailbox/:rest/messages", noHead, sameProtocol, admit(REQUESTS.streams), sendMessages)
+    .post("/v0/mailbox/:rest/messages", sameProtocol, admit(REQUESTS.leases), takeMessage)
     .get("/v0/mailbox/:rest/inbox", noHead, leases, describeInbox)
     .put("/v0/mailbox/:rest/copies/*", admit(REQUESTS.uploads), takeCopyPart)
     .get("/v0/mailbox/:rest/copies/*", noHead, files, sendCopyPart)
@@ -127,7 +134,7 @@ export function createApp(): Hono<Env> {
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)
     .get("/v0/group/releases", noHead, group, listReleases)
-    .post("/v0/group/:rest{.*}", group, answerMember);
+    .post("/v0/group/:rest{.*}", sameProtocol, group, answerMember);
   for (const path of new Set(app.routes.map((route) => route.path))) app.all(path, wrongMethod);
   const nothingAt = ({ req }: Context): Error =>
     storageError("STORAGE_NOT_FOUND", `There is nothing at ${req.path}.`, undefined, ROUTES_HINT);
@@ -152,7 +159,10 @@ const cors: MiddlewareHandler<Env> = async (c, next) => {
     c.header("access-control-allow-origin", mayWrite ? origin : "*");
     c.header("vary", "origin");
     c.header("access-control-allow-methods", mayWrite ? "GET, HEAD, PUT, POST, DELETE" : "GET, HEAD");
-    c.header("access-control-allow-headers", `authorization, content-type, range, ${SIGNATURE_HEADER}`);
+    c.header(
+      "access-control-allow-headers",
+      `authorization, content-type, range, ${SIGNATURE_HEADER}, ${PROTOCOL_HEADER}`,
+    );
     c.header("access-control-expose-headers", "content-length, content-range");
   }
   return c.req.method === "OPTIONS" ? c.body(null, 204) : next();
@@ -162,6 +172,16 @@ const cors: MiddlewareHandler<Env> = async (c, next) => {
 function isOwnPage(origin: string, c: Context<Env>): boolean {
   return LOCAL_ORIGIN.test(origin) || optionsOf(c).group?.servesOrigin(origin) === true;
 }
+
+/** For the routes that hand out work, and those between members. No duty of a staked worker may need one of them. */
+const sameProtocol: MiddlewareHandler<Env> = (c, next) => {
+  const mismatch = protocolMismatch(c.req.header(PROTOCOL_HEADER), {
+    own: "the storage service",
+    peer: "this machine",
+  });
+  if (mismatch !== undefined) throw mismatchError(mismatch);
+  return next();
+};
 
 /** Only for those who may store. */
 const writer: MiddlewareHandler<Env> = (c, next) => {

@@ -1,5 +1,6 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { NetworkLookup } from "@conun/sdk/internal/pools";
 import {
   type GroupStatus,
@@ -125,12 +126,12 @@ class Service implements StorageService {
       const relay = this.#createRelay();
       const offered = {
         service: "conun-storage",
-        version: 1,
+        protocol: PROTOCOL_VERSION,
         writes,
+        // Output files are a duty, so a worker of another protocol must find this: docs/design/protocol.md.
         holdsFiles: true,
         keeper: this.keeper,
         relay: relay !== undefined,
-        ...(relay && { relayConfirms: true }),
         ...(group?.funding && { takesReleases: true }),
       };
       this.#heartbeats = new HeartbeatBook({ dataDir, logger: this.#logger, now });

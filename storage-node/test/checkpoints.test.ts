@@ -92,15 +92,6 @@ describe("run keys", () => {
     expect(allowed(foreign)).to.deep.equal([true, true, false, false, false]);
   });
 
-  it("of a run with confirmations are not sent to a relay of an older release", async () => {
-    const { url } = await bench.service({ relay: () => expect.fail("asked") });
-    const older = async (...request) =>
-      Response.json({ ...(await (await fetch(...request)).json()), relayConfirms: undefined });
-    const options = { mayReceive: () => true, confirms: true };
-    expect(await httpStorage({ url }).hasRelay(options)).to.equal(true);
-    expect(await httpStorage({ url, fetch: older }).relayRun(run, options)).to.equal(false);
-  });
-
   it("are not sent to a service without a relay, or one that may not receive them", async () => {
     const methods: string[] = [];
     const watched = (target, request) => {

@@ -1,4 +1,5 @@
 import { buffer } from "node:stream/consumers";
+import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import type { OutputsBundle } from "@conun/sdk/internal/storage";
 import {
   bundleTree,
@@ -41,7 +42,7 @@ async function offer(to: TestMember, signer: Wallet, entries: unknown[], signed:
   const body = Buffer.from(JSON.stringify({ entries }));
   const request = { to: to.account, name: "offer", time: seconds(), body, ...signed };
   const signature = signer.signingKey.sign(memberDigest(request)).serialized;
-  const headers = { "x-conun-time": `${request.time}`, "x-conun-signature": signature };
+  const headers = { ...PROTOCOL_HEADERS, "x-conun-time": `${request.time}`, "x-conun-signature": signature };
   const response = await fetch(`${to.url}/v0/group/offer`, { method: "POST", headers, body });
   return response.ok ? (await response.json()).answers : response.status;
 }
@@ -131,7 +132,9 @@ describe("a group of storage services", function () {
     for (const other of [{ to: b.account }, { name: "compare" }, { time: seconds() - 3600 }, { body: noise(1, 1) }]) {
       expect(await offer(a, b.wallet, [], other)).to.equal(401);
     }
-    expect((await fetch(`${a.url}/v0/group/compare`, { method: "POST", body: "{}" })).status).to.equal(401);
+    const compare = (headers = {}) => fetch(`${a.url}/v0/group/compare`, { method: "POST", headers, body: "{}" });
+    expect((await compare(PROTOCOL_HEADERS)).status).to.equal(401);
+    expect((await (await compare()).json()).error.message).to.include("Upgrade CONUN on this machine");
     expect(await offer(a, b.wallet, [{ kind: "pin", cid: "none", size: 1, until: null }])).to.equal(400);
   });
 

@@ -1,9 +1,6 @@
-import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { json } from "node:stream/consumers";
 import { announceSegments, fetchLiveness, fetchLoads, fetchRunners, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { hearWorkers, Names } from "@conun/sdk/internal/status";
 import { expect } from "chai";
@@ -191,19 +188,6 @@ describe("heartbeats", () => {
     now += 120_000;
     await sendHeartbeat(url, worker);
     expect(await reportAt()).to.equal(undefined);
-  });
-
-  it("go without their report to an older service", async () => {
-    const posted = [];
-    const older = createServer(async (request, response) => {
-      if (request.method === "POST") posted.push(await json(request));
-      response.end(JSON.stringify({ nonce: "0".repeat(32), workers: {} }));
-    });
-    await once(opened.use(older).listen(0, "127.0.0.1"), "listening");
-    const url = `http://127.0.0.1:${older.address().port}`;
-    for (const isUpdate of [false, true]) await sendHeartbeat(url, worker, undefined, { report: "{}", isUpdate });
-    const signature = await worker.signMessage(`CONUN heartbeat 1 ${"0".repeat(32)}`);
-    expect(posted).to.deep.equal([{ operator: worker.address, nonce: "0".repeat(32), signature }]);
   });
 
   it("are limited in rate and number, which makes nobody offline", () => {

@@ -1,4 +1,5 @@
 import { addPoolMember, con, createPool, setWorkerProfile } from "@conun/sdk";
+import { PROTOCOL_HEADER, PROTOCOL_HEADERS, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { ChannelLink, closingMessage, MAILBOX_LIMITS, ticketMessage } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
 import { id, type Signer, Wallet } from "ethers";
@@ -83,7 +84,7 @@ describe("the requests to a mailbox", function () {
 
   async function ask(path: string, body?: object, job = jobId) {
     const init = body && { method: "POST", body: JSON.stringify(body) };
-    const response = await fetch(`${url}/v0/mailbox/${job}/${path}`, init);
+    const response = await fetch(`${url}/v0/mailbox/${job}/${path}`, { ...init, headers: PROTOCOL_HEADERS });
     const { error, ...reply } = await response.json();
     return { ...reply, code: error?.code, status: response.status };
   }
@@ -94,6 +95,27 @@ describe("the requests to a mailbox", function () {
   const leased = async () => Object.values((await ask("leases")).batches).flat();
   const report = async (parts: object, job = jobId) =>
     ask("leases", { ...REPORT, ticket: await ticketOf(operator, job), ...parts }, job);
+
+  it("hand out no work to another release, and name the machine to upgrade", async () => {
+    const newer = { [PROTOCOL_HEADER]: String(PROTOCOL_VERSION + 1) };
+    for (const [headers, older] of [
+      [{}, "this machine"],
+      [newer, "the storage service"],
+    ] as const) {
+      for (const [method, path] of [
+        ["POST", "leases"],
+        ["POST", "messages"],
+        ["GET", "messages"],
+      ]) {
+        const { error } = await (await fetch(`${url}/v0/mailbox/${jobId}/${path}`, { method, headers })).json();
+        expect(error.code).to.equal("STORAGE_DENIED");
+        expect(error.message).to.include(`Upgrade CONUN on ${older}:`);
+      }
+    }
+    const preflight = { method: "OPTIONS", headers: { origin: "http://localhost:1" } };
+    const { headers } = await fetch(`${url}/v0/mailbox/${jobId}/leases`, preflight);
+    expect(headers.get("access-control-allow-headers")).to.include(PROTOCOL_HEADER);
+  });
 
   it("pass on the first result of a finished batch, and no other", async () => {
     const results = [resultOf(0, LARGEST), resultOf(0), resultOf(1), resultOf(2)];

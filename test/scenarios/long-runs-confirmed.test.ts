@@ -1,5 +1,3 @@
-// The relay alone has segments confirmed: the requester only reads, and recomputes nothing.
-import { mock } from "node:test";
 import { type Conun, con, type Job, type LongRun, revoke } from "@conun/sdk";
 import { expect } from "chai";
 import { longPlan } from "../../cli/src/commands/job/plan/long-plan.ts";
@@ -98,7 +96,7 @@ describeScenarios(
       await expectRefunded(conun, run, before);
     });
 
-    it("promises no confirmations in the plan if the relay is too old for them", async () => {
+    it("promises confirmations in the plan", async () => {
       const estimate = await conun.estimate(PROGRAM, [inputOf(0.1)], LONG);
       const measured = { meanSteps: 1n, seconds: 1, segments: { steps: 1n, seconds: 1, checkpointBytes: 1 } };
       const plan = (options) => longPlan({ config: {} }, conun, { ...estimate, measured }, BUDGET, options);
@@ -108,18 +106,6 @@ describeScenarios(
       expect(await longPlan(inLab, conun, { ...estimate, measured }, BUDGET, {}))
         .to.match(/thread-hours.*a second machine confirms/s)
         .and.not.match(/CON|gas|refund/);
-      const { fetch } = globalThis;
-      const old = mock.method(globalThis, "fetch", async (url, ...rest) => {
-        const response = await fetch(url, ...rest);
-        if (!String(url).endsWith("v0/status")) return response;
-        return Response.json({ ...(await response.json()), relayConfirms: undefined });
-      });
-      try {
-        expect(await plan({})).to.include("because the relay is too old");
-        expect(await plan({ relay: false })).to.include("a second owner confirms");
-      } finally {
-        old.mock.restore();
-      }
     });
 
     it("confirms a segment that the only other owner has audited", async () => {

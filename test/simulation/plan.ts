@@ -32,7 +32,7 @@ export interface WorkerPlan {
   readonly cores: number;
   /** Times as long as an ordinary machine takes. */
   readonly slowness: number;
-  /** It does not read the directory, and so claims its batches as workers of older releases do. */
+  /** It does not read the directory, and so claims its batches instead of leasing them. */
   readonly ignoresTrust?: boolean;
   readonly misbehaviour?: (typeof MISBEHAVIOURS)[number];
   /** Lines of its configuration's `containers` table, which then allows all users. */

@@ -1,4 +1,5 @@
 // With the ABIs of the fee contracts loaded, their errors are decoded too.
+import { ProtocolWatch } from "./services/work/protocol-watch.ts";
 import "@conun/sdk/economy";
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
@@ -331,11 +332,13 @@ export function compose({
   const publisher = new Publisher({ ...shared, labels, runner });
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
   const committer = new Committer({ ...shared, deliveries, doubts, leases, preparer, profit, publisher, retries });
+  const protocols = new ProtocolWatch(shared);
   const jobs = new JobChoice({
     ...shared,
     containers,
     preparer,
     profit,
+    protocols,
     undelivered: () => duties.undelivered,
     shortage: () => disputes.shortage,
   });
@@ -467,6 +470,7 @@ export function compose({
       ...(nodePay === undefined ? [] : [nodePay]),
       ...(pseudonyms?.services ?? []),
       new RunOwnerWatch(shared),
+      protocols,
       heartbeats,
       announcements,
       new LivenessWatch(shared),

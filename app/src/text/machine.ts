@@ -159,6 +159,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "program-unavailable": "프로그램을 가져올 수 없습니다.",
   "inputs-unavailable": "입력을 가져올 수 없습니다.",
   "outputs-refused": "결과를 저장할 곳이 없습니다.",
+  "protocol-mismatch": "이 작업의 저장 서비스와 이 작업자의 릴리스가 다릅니다. 오래된 쪽을 업그레이드하세요.",
   "keeper-not-found": "결과 보관자가 응답하지 않거나 결과를 받지 않습니다.",
   "keeper-owes": "이 작업의 보관자가 앞선 결과의 수령증을 아직 주지 않았습니다.",
   "not-a-reader": "비공개 작업이며, 이 작업자에게는 그 키가 없습니다.",

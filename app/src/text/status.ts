@@ -21,7 +21,7 @@ export const statusWords = texts({
     lastMinutes: (minutes: number) => `Last ${minutes} minutes`,
     loadSummary: (period: string, mean: string, peak: string) => `${period}: mean ${mean}, peak ${peak}`,
     loadNote:
-      "Use is measured for the whole machine, and reservations count against the part that it offers. A machine reports no use while its owner is present, while it is paused, or if it runs an older release.",
+      "Use is measured for the whole machine, and reservations count against the part that it offers. A machine reports no use while its owner is present, or while it is paused.",
     threads: "Reserved threads",
     memory: "Reserved GiB",
     gpus: "GPUs",
@@ -61,7 +61,7 @@ export const statusWords = texts({
     estimated:
       "~ Partly estimated: WebAssembly by its steps, private or expired programs by the quota that they used (a GPU as 25 threads, not as GPU-hours).",
     uncounted: "+ Without private or expired programs that use the quota at a rate of their own.",
-    counting: "– The server is still counting hours, or runs an older release.",
+    counting: "– The server is still counting hours.",
   },
   ko: {
     of: (some: string, all: string) => `${some} / ${all}`,
@@ -82,7 +82,7 @@ export const statusWords = texts({
     lastMinutes: (minutes: number) => `최근 ${minutes}분`,
     loadSummary: (period: string, mean: string, peak: string) => `${period}: 평균 ${mean}, 최고 ${peak}`,
     loadNote:
-      "사용량은 컴퓨터 전체를 잰 값이고, 예약은 컴퓨터가 제공하는 몫을 기준으로 합니다. 소유자가 사용 중이거나 일시 정지 상태이거나 이전 버전인 컴퓨터는 사용량을 보고하지 않습니다.",
+      "사용량은 컴퓨터 전체를 잰 값이고, 예약은 컴퓨터가 제공하는 몫을 기준으로 합니다. 소유자가 사용 중이거나 일시 정지 상태인 컴퓨터는 사용량을 보고하지 않습니다.",
     threads: "예약 스레드",
     memory: "예약 GiB",
     gpus: "GPU",
@@ -122,7 +122,7 @@ export const statusWords = texts({
     estimated:
       "~ 일부 추정치: WebAssembly는 단계 수로, 비공개이거나 만료된 프로그램은 사용한 할당량으로 계산하며 이때 GPU 하나는 GPU 시간 대신 스레드 25개로 셉니다.",
     uncounted: "+ 할당량 차감 비율을 직접 정했고 프로그램이 비공개이거나 만료된 작업은 빠져 있습니다.",
-    counting: "– 서버가 아직 시간을 집계 중이거나 이전 버전입니다.",
+    counting: "– 서버가 아직 시간을 집계 중입니다.",
   },
 });
 

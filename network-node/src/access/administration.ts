@@ -28,28 +28,10 @@ export function reportFor(folder: MemberFolder, options: Parameters<typeof getUs
   return getUsage([ownGatewayOf(folder), ...othersOf(folder).map(({ url }) => url)], options);
 }
 
-interface Directories {
-  /** That of the first validator that serves one. */
-  readonly directory: Directory | undefined;
-  /** The names of the validators whose release has no directory. */
-  readonly outdated: readonly string[];
-  /** The names of the validators whose release does not know trusted labs. */
-  readonly withoutTrust: readonly string[];
-}
-
-/** Asks all validators for their directories. */
-export async function directoriesFor(folder: MemberFolder, signal: AbortSignal): Promise<Directories> {
+/** The directory of a folder's validator, or else of another one. */
+export function directoryFor(folder: MemberFolder, signal: AbortSignal): Promise<Directory | undefined> {
   authenticate(folder, new Roster(folder).seats);
-  const validators = [{ name: folder.settings.name, url: ownGatewayOf(folder) }, ...othersOf(folder)];
-  const answers = await Promise.allSettled(validators.map(({ url }) => fetchDirectory([url], { signal })));
-  signal.throwIfAborted();
-  const served = answers.map((answer) => (answer.status === "fulfilled" ? answer.value : null));
-  if (served.every((one) => one === null)) throw (answers[0] as PromiseRejectedResult).reason;
-  const outdated = validators.filter((_, index) => served[index] === undefined).map(({ name }) => name);
-  const withoutTrust = validators
-    .filter((_, index) => served[index] !== null && served[index]?.trusted === undefined)
-    .map(({ name }) => name);
-  return { directory: served.find((one) => one != null), outdated, withoutTrust };
+  return fetchDirectory([ownGatewayOf(folder), ...othersOf(folder).map(({ url }) => url)], { signal });
 }
 
 /** Records a decision on chain. @returns The validators that have not confirmed that they apply it. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { LOAD_METHOD } from "@conun/sdk/internal";
+import { LOAD_METHOD, PROTOCOL_HEADER } from "@conun/sdk/internal";
 import { RELAY_METHOD } from "@conun/sdk/protocol";
 import type { Standing } from "../access/access.ts";
 import type { ComputeQuota } from "../access/compute-quota.ts";
@@ -53,7 +53,7 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
       (error: unknown) => refusalOf(id, error),
     );
   });
-  const { steps, denied } = await withinQuota(plan.steps, parts);
+  const { steps, denied } = await withinQuota(plan.steps, parts, request.headers[PROTOCOL_HEADER]);
   const own = itemsOf([...plan.refused, ...denied, ...(await Promise.all(relaying))]);
   let answers: Buffer[];
   try {
@@ -72,13 +72,13 @@ const refusalOf = (id: Id, error: unknown) =>
     : refused(id, CODES.down, "this validator's quota records are temporarily unavailable");
 
 /** The steps without the transactions that the caller's invitation does not allow. */
-async function withinQuota(planned: readonly Step[], { quota, caller }: RpcParts) {
+async function withinQuota(planned: readonly Step[], { quota, caller }: RpcParts, protocol: unknown) {
   const [steps, denied]: [Step[], ReturnType<typeof refused>[]] = [[], []];
   for (const step of planned) {
     const calls: Queued[] = [];
     for (const call of step.calls) {
       try {
-        if (step.kind === "send") await quota?.admit((JSON.parse(call.json) as Call).params[0], caller);
+        if (step.kind === "send") await quota?.admit((JSON.parse(call.json) as Call).params[0], caller, protocol);
         calls.push(call);
       } catch (error) {
         denied.push(refusalOf(call.id, error));

@@ -2,7 +2,7 @@ import { count, duration } from "@conun/cli-kit/internal";
 import { quorumOf } from "@conun/sdk/members";
 import { IDLE_SECONDS } from "../consensus/clock.ts";
 
-export const ALERT_KINDS = ["behind", "disk", "clock", "peers", "crashes", "copies"] as const;
+export const ALERT_KINDS = ["behind", "disk", "clock", "peers", "crashes", "copies", "protocol"] as const;
 
 /** Something that an administrator has to see to. The text says what to do; anybody may read it. */
 export interface Alert {
@@ -15,7 +15,12 @@ export interface Readings {
   /** Seconds since the last block came. */
   readonly silence: number;
   /** For each other member that answers: the blocks that it has more, and the seconds that this clock is ahead of its. */
-  readonly others: readonly { readonly blocks: number; readonly seconds: number }[];
+  readonly others: readonly {
+    readonly blocks: number;
+    readonly seconds: number;
+    /** Names the machine to upgrade, if that member has another protocol. */
+    readonly mismatch?: string | undefined;
+  }[];
   /** Bytes. */
   readonly disk: { readonly free: number; readonly size: number } | undefined;
   readonly storage: { readonly bytes: number; readonly quotaBytes: number } | undefined;
@@ -88,6 +93,10 @@ const RULES: Readonly<Record<Alert["kind"], (readings: Readings) => Iterable<str
   *copies({ underCopied: { objects, seconds } }) {
     if (seconds <= LIMITS.underCopied) return;
     yield `Copies of ${count(objects, "object")} have been missing for ${duration(seconds)}. Check whether other validators are down, or their storage is full.`;
+  },
+  *protocol({ others }) {
+    const mismatch = others.find((other) => other.mismatch !== undefined)?.mismatch;
+    if (mismatch !== undefined) yield `${mismatch} Until then, they keep no copies of each other's job data.`;
   },
 };
 

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import type { GroupStatus } from "@conun/sdk/internal/storage";
 import type { Head } from "../consensus/head.ts";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -80,6 +81,7 @@ export class Health {
     const { number: block, time: blockTime } = this.#newest();
     return {
       ...{ name: folder.settings.name, country: folder.settings.country, account: this.#account },
+      protocol: PROTOCOL_VERSION,
       isMember: roster.seats.some(({ account }) => account === this.#account),
       ...{ block, blockTime, time: Math.round(Date.now() / 1000) },
       isCatchingUp: !this.#isCaughtUp || chain.current !== this.#run.chain,

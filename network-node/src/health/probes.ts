@@ -1,5 +1,7 @@
 // Single looks at a member's machine, its engines and the other members. What does not answer is left out.
+
 import { statfs } from "node:fs/promises";
+import { protocolMismatch } from "@conun/sdk/internal";
 import { reachableMembers } from "@conun/sdk/members";
 import type { Rpc } from "../consensus/rpc.ts";
 import { askComet } from "../engines/cometbft.ts";
@@ -50,7 +52,8 @@ export async function readOthers(
     if (status === undefined) return [];
     // It has read its clock at some moment between question and answer.
     const moment = Math.min(Math.max(status.time, asked), Date.now() / 1000);
-    return [{ blocks: status.block - block(), seconds: moment - status.time }];
+    const mismatch = protocolMismatch(status.protocol, { own: "this validator", peer: member.url });
+    return [{ blocks: status.block - block(), seconds: moment - status.time, mismatch }];
   });
   return (await Promise.all(asking)).flat();
 }

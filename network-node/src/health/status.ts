@@ -12,6 +12,8 @@ const schema = z.object({
   name: text(),
   country: text(2),
   account: text(),
+  /** A validator that sends none is still read, so that the alert can name it. */
+  protocol: z.optional(whole),
   isMember: z.boolean(),
   block: whole,
   /** Seconds since 1970: of the newest block, and by its machine's clock. */

@@ -91,7 +91,7 @@ class Totals:
         return f"{results} of {self.jobs:,} jobs in {elapsed} for {cost}; the last job was {self.last_job}{weakest}"
 
     def add_checks(self, done: Mapping[str, Any]) -> None:
-        """done: the last event of a job. That of an older command has only its `evidence`."""
+        """done: the last event of a job."""
         self.last_evidence = done["evidence"]
         if assurance := done.get("assurance"):
             self.last_evidence += f". {done['assuranceText']}"

@@ -24,7 +24,6 @@ export interface ServiceOptions extends AbortOptions {
 }
 
 interface ServiceStatus {
-  readonly holdsFiles: boolean;
   readonly takesReleases?: boolean | undefined;
   readonly room?: Room | undefined;
   readonly others: { url: string; away: boolean }[];
@@ -41,7 +40,6 @@ const LIST_BYTES = 8 * 2 ** 30;
 const count = z.int().check(z.nonnegative());
 const nothing = z.object({});
 const statusSchema = z.object({
-  holdsFiles: z.optional(z.boolean()),
   takesReleases: z.optional(z.boolean()),
   room: z.optional(z.object({ capacityBytes: count.check(z.gte(1)), reservedBytes: count, isEvicting: z.boolean() })),
   group: z.optional(
@@ -96,14 +94,10 @@ export class FileService {
     this.#outageSeconds = outageSeconds;
   }
 
-  /** Whether it takes the other requests, and the rest of its group. */
+  /** Its room, and the rest of its group. */
   async status(): Promise<ServiceStatus> {
-    const {
-      holdsFiles = false,
-      group,
-      ...rest
-    } = await this.#ask({ method: "GET", path: "v0/status" }, statusSchema, STATUS_MS);
-    return { ...rest, holdsFiles, others: group?.members.filter(({ account }) => account !== group.self) ?? [] };
+    const { group, ...rest } = await this.#ask({ method: "GET", path: "v0/status" }, statusSchema, STATUS_MS);
+    return { ...rest, others: group?.members.filter(({ account }) => account !== group.self) ?? [] };
   }
 
   /** The objects that are not complete there, with the bytes that each lacks. */
@@ -171,7 +165,7 @@ export class FileService {
 /**
  * Runs work at the service behind a storage, and again at another of its group if that one stays down.
  *
- * @returns False, with nothing done, for an adapter or an older service.
+ * @returns False, with nothing done, for an adapter.
  */
 export async function atFileService(
   storage: Storage,
@@ -188,7 +182,7 @@ export async function atFileService(
   };
   for (let attempt = 0; ; attempt++) {
     const found = await throughOutage(find, signal, { seconds });
-    if (!found?.holdsFiles) return false;
+    if (found === undefined) return false;
     const others = found.others.filter(({ away }) => !away).map(({ url }) => new FileService({ url }, { signal }));
     const isLast = attempt >= others.length;
     const waiting = { ...options, outageSeconds: isLast ? seconds : FAILOVER_SECONDS };

@@ -11,15 +11,14 @@ interface Registry {
   readonly replaced: Map<string, string[]>;
   /** By validator URL: how the validator that runs in this process identifies itself there. */
   readonly proofs: Map<string, () => string>;
-  /** By secret: whether it was given only in HTTPS invitations. An older copy of this package does not create it. */
-  needsTls?: Map<string, boolean>;
+  /** By secret: whether it was given only in HTTPS invitations. */
+  readonly needsTls: Map<string, boolean>;
 }
 
 // Global, because a process may load several entries of this package that do not share modules.
 const KEY = Symbol.for("conun.credentials");
 const holder = globalThis as { [KEY]?: Registry };
-holder[KEY] ??= { secrets: new Map(), replaced: new Map(), proofs: new Map() };
-holder[KEY].needsTls ??= new Map();
+holder[KEY] ??= { secrets: new Map(), replaced: new Map(), proofs: new Map(), needsTls: new Map() };
 const { secrets, replaced, proofs, needsTls } = holder[KEY];
 
 const normalized = (url: string): string =>

@@ -75,6 +75,7 @@ export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from ".
 export type { AssignmentState, BatchState } from "../protocol/state.ts";
 export { isBatchOver } from "../protocol/state.ts";
 export { threadHoursFigure, threadHoursOf, threadHoursText } from "../protocol/thread-hours.ts";
+export { PROTOCOL_HEADER, PROTOCOL_HEADERS, PROTOCOL_VERSION, protocolMismatch } from "../protocol/version.ts";
 export type { GasTariff } from "../protocol/worker-costs.ts";
 export { RecentValues } from "../recent-values.ts";
 export { spreadsheetText } from "../requester/cell.ts";

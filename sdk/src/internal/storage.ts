@@ -75,3 +75,4 @@ export type {
 
 /** The relay's side of long runs. It takes most of the SDK, so it is loaded with the first run. */
 export const loadRelayed = (): Promise<typeof import("../requester/relayed.ts")> => import("../requester/relayed.ts");
+export { mismatchError, mismatchOfService, UPGRADE_HINT } from "../storage/protocol.ts";

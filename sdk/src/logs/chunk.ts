@@ -15,7 +15,7 @@ export interface TaskEnd {
   readonly seconds?: number | undefined;
   /** Of all its processes and /dev/shm, without the file cache. Missing if it ended before it could be measured. */
   readonly peakMemoryBytes?: number | undefined;
-  /** The first line of each kind that suggests a wrong result, such as `missingCommand`. Older workers report none. */
+  /** The first line of each kind that suggests a wrong result, such as `missingCommand`. */
   readonly warnings?: LogWarnings | undefined;
 }
 
@@ -43,7 +43,7 @@ export interface LogPiece {
   readonly offset: number;
   readonly bytes: Uint8Array;
   readonly end?: TaskEnd | undefined;
-  /** When the run began and ended, in Unix seconds by the worker's clock. Older workers report neither. */
+  /** When the run began and ended, in Unix seconds by the worker's clock. Logs that earlier releases stored have neither. */
   readonly startedAt?: number | undefined;
   readonly endedAt?: number | undefined;
 }

@@ -1,9 +1,11 @@
 /** The requests to a job's mailbox. None is repeated: whoever gets no answer relies on the chain. */
+
 import * as z from "zod/mini";
 import { logServicesOf } from "../logs/http.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 import { batchCount } from "../protocol/spec.ts";
+import { PROTOCOL_HEADERS } from "../protocol/version.ts";
 import { readJson, send } from "../storage/http/requests.ts";
 import { within } from "../storage/signals.ts";
 import { LONG_POLL_MS, MAILBOX_LIMITS, type ResultPage } from "./protocol.ts";
@@ -45,7 +47,7 @@ export function askMailbox<T>(
   const [url = ""] = logServicesOf(job);
   const post = body && ({ method: "POST", body: JSON.stringify(body) } as const);
   return within(url, TIMEOUT_MS + waitMs, signal, async (limited) => {
-    const request = { ...post, path: `v0/mailbox/${job.id}/${path}`, signal: limited };
+    const request = { ...post, path: `v0/mailbox/${job.id}/${path}`, headers: PROTOCOL_HEADERS, signal: limited };
     return schema.parse(await readJson(await send({ url }, request, Infinity), MAILBOX_LIMITS.messageBytes));
   });
 }

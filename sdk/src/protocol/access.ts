@@ -67,7 +67,7 @@ export interface UserUsage {
   readonly machines?: number | undefined;
   /** For the user that `conun network start --closed` has created. */
   readonly isAdministrator?: true;
-  /** How long its finished tasks ran. Undefined from an older validator, and from one that is still counting. */
+  /** How long its finished tasks ran. Undefined while the validator is still counting. */
   readonly time?:
     | {
         readonly threadHours: number;

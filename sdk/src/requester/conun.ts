@@ -370,8 +370,8 @@ export class Conun {
     return (await longRuns()).openLongRun(job, this.#runParts(), options);
   }
 
-  /** Whether the storage service has a relay, so that long runs continue without this process. With `confirms`, one that has their segments confirmed. */
-  async hasRelay(options: { confirms?: boolean | undefined; signal?: AbortSignal | undefined } = {}): Promise<boolean> {
+  /** Whether the storage service has a relay, so that long runs continue without this process. */
+  async hasRelay(options: { signal?: AbortSignal | undefined } = {}): Promise<boolean> {
     return (await longRuns()).hasRelay(this.client, this.#requireStorages(), options);
   }
 

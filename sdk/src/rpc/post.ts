@@ -3,6 +3,7 @@ import { abortable } from "../abort.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { accessHeaders } from "../http/invitations.ts";
 import { pinOf } from "../http/pin.ts";
+import { PROTOCOL_HEADERS } from "../protocol/version.ts";
 
 /** What came back over HTTP. */
 export interface Posted {
@@ -33,7 +34,8 @@ export async function postJson(url: string, body: string, signal: AbortSignal): 
   return postByNode(http, agentFor(pin), url, body, signal);
 }
 
-const HEADERS = { "content-type": "application/json" };
+/** A lab's validator wants the protocol with a claim. Pages claim nothing, and another node's CORS rules could refuse the header. */
+const HEADERS = { "content-type": "application/json", ...(globalThis.process !== undefined && PROTOCOL_HEADERS) };
 
 async function postByFetch(url: string, body: string, signal: AbortSignal): Promise<Posted> {
   const response = await fetchWithCredentials(url, { method: "POST", headers: HEADERS, body, signal });

@@ -5,7 +5,7 @@ import type { WaitingCause } from "../storage/service/waiting-causes.ts";
 
 /**
  * `loading`: it holds no task, and downloads or unpacks an image.
- * `online`: it runs and holds no task, but does not say whether it would take one (an older worker, or an open network).
+ * `online`: it runs and holds no task, but does not say whether it would take one (on an open network).
  * `unknown`: no storage service has a heartbeat of it.
  */
 export type MachineState =

@@ -55,6 +55,8 @@ export interface Pin extends Stored {
 }
 
 export interface ServiceLimits {
+  /** The number of the service's protocol, if it sends one. */
+  readonly protocol?: number | undefined;
   readonly quotaBytes: number;
 }
 
@@ -102,8 +104,6 @@ export interface RelayedRun {
 export interface RelayOptions extends AbortOptions {
   /** Whether a run key may be sent to a URL. */
   readonly mayReceive: (url: string) => boolean;
-  /** @internal Counts only a relay that can have segments confirmed. */
-  readonly confirms?: boolean | undefined;
 }
 
 /**

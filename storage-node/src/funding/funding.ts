@@ -67,7 +67,6 @@ export class Funding implements Eviction {
     const { ledger, roster, signal } = this.#parts;
     if (ledger.totals().blocks === 0) return;
     const present = roster.others.filter((member) => roster.standing(member) === "here");
-    // Members of older releases have no such list.
     await Promise.allSettled(present.map((member) => this.releases.fetchFrom(member, signal)));
     await this.#maintain();
   }

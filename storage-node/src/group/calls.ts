@@ -1,10 +1,12 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
+import { PROTOCOL_HEADERS, protocolMismatch } from "@conun/sdk/internal";
 import {
   digestSigner,
   type GroupMember,
   type GroupOptions,
   memberDigest,
+  mismatchError,
   readJson,
   SIGNATURE_HEADER,
   send,
@@ -102,11 +104,15 @@ export class Calls {
   ): Promise<T[] | undefined> {
     const [body, time] = [Buffer.from(JSON.stringify(request)), Math.floor(this.#now() / 1000)];
     const signature = await this.#sign(memberDigest({ to: member.account, name, time, body }));
-    const headers = { "content-type": "application/json", [TIME_HEADER]: `${time}`, [SIGNATURE_HEADER]: signature };
+    const proof = { [TIME_HEADER]: `${time}`, [SIGNATURE_HEADER]: signature };
+    const headers = { "content-type": "application/json", ...PROTOCOL_HEADERS, ...proof };
     try {
       const { start, answers } = await within(member.url, ANSWER_MS, signal, async (limited) => {
         const asked = { method: "POST", path: `v0/group/${name}`, body, headers, signal: limited } as const;
-        const told = schema.safeParse(await readJson(await send(member, asked)));
+        const answer = await readJson(await send(member, asked));
+        const mismatch = protocolMismatch(answer.protocol, { own: "this machine", peer: member.url });
+        if (mismatch !== undefined) throw mismatchError(mismatch);
+        const told = schema.safeParse(answer);
         if (told.data?.answers.length === count) return told.data;
         throw storageError("STORAGE_UNREACHABLE", `${member.url} does not answer as a validator.`, told.error);
       });

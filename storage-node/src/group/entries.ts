@@ -77,7 +77,7 @@ export function shardOf(id: string): number {
 
 /** 40 bits by which two versions of an entry differ: millions of them can be added up. */
 export function markOf(entry: Entry): number {
-  // Older services do not know `isHold`.
+  // The marks in stored inventories were made without `isHold`.
   const fields = [...Object.keys(entry).sort(), "root"].filter((field) => field !== "isHold");
   return scoreOf(JSON.stringify(entry, fields)) % 2 ** 40;
 }

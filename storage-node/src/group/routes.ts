@@ -1,3 +1,4 @@
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { parseCid, storageError } from "@conun/sdk/internal/storage";
 import * as z from "zod/mini";
 import { requireFunding } from "../files/routes.ts";
@@ -26,9 +27,10 @@ export async function answerMember(c: Call): Promise<Response> {
   }
   const body = await readBody(c, MAX_BODY_BYTES);
   const from = group.sender(rest, c.env.incoming.headers, body);
-  if (rest === "offer") return c.json(await group.offered(from, parseBody(body, offerRequest, "request").entries));
+  const reply = (answers: object): Response => c.json({ ...answers, protocol: PROTOCOL_VERSION });
+  if (rest === "offer") return reply(await group.offered(from, parseBody(body, offerRequest, "request").entries));
   const { start, shards } = parseBody(body, compareRequest, "request");
-  return c.json(group.digests(from, start, shards));
+  return reply(group.digests(from, start, shards));
 }
 
 /** `GET /v0/group/blocks/CID`: a block that is on this disk. Nobody else is asked, so no question goes round in a circle. */

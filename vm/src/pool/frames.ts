@@ -52,8 +52,7 @@ export const Kind = {
  * After an upgrade in place, a running pool starts executors of the new release, and uses them only if this is the same. It is not
  * the release's number, so that a worker can still finish and defend its claims after a compatible upgrade.
  *
- * Raise the first number when a frame's layout or meaning changes. Pools of 0.2.0 and earlier do not read it: when you leave 1,
- * also give `Kind.ready` another value, which they refuse.
+ * Raise the first number when a frame's layout or meaning changes.
  */
 export const PROTOCOL: string = `frames 1, machine ${MACHINE_VERSION}`;
 

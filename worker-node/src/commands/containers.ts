@@ -60,8 +60,7 @@ export async function containersOff(context: CommandContext): Promise<void> {
   const containers = await change(context, {
     "containers.pools": [],
     "containers.requesters": [],
-    // An earlier release refuses a file with this key.
-    "containers.invited": context.loaded.config.containers.invited ? false : undefined,
+    "containers.invited": false,
   });
   const { pools, requesters, gpus, invited } = containers;
   const isOverridden = allowsContainers({ containers });

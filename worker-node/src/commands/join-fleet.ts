@@ -10,7 +10,6 @@ import { thisMachine } from "../idle/machine.ts";
 import { createLog } from "../log.ts";
 import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
 import { machinePower } from "../sleep/machine-power.ts";
-import { VERSION } from "../version.ts";
 import type { CommandContext } from "./context.ts";
 
 export interface FleetOptions {
@@ -43,7 +42,6 @@ export async function joinFleet(
     group,
     name,
     id: seatId(name),
-    version: VERSION,
     progress: note,
     onState: (text, state) => {
       out.note(text);

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { steadyNow } from "@conun/sdk/internal";
+import { PROTOCOL_HEADER, PROTOCOL_VERSION, protocolMismatch, steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { type WebSocket, WebSocketServer } from "ws";
 import type { Dispatcher } from "./dispatcher.ts";
@@ -62,7 +62,13 @@ export class Hub {
       maxPayload: options.maxBytes,
       perMessageDeflate: false,
     });
-    this.#sockets.on("connection", (socket, request) => this.#welcome(socket, request.socket));
+    this.#sockets.on("headers", (headers) => headers.push(`${PROTOCOL_HEADER}: ${PROTOCOL_VERSION}`));
+    this.#sockets.on("connection", (socket, request) => {
+      const sides = { own: "the coordinator", peer: "the fleet node" };
+      const mismatch = protocolMismatch(request.headers[PROTOCOL_HEADER], sides);
+      if (mismatch === undefined) this.#welcome(socket, request.socket);
+      else this.#turnAway(socket, mismatch, request.socket.remoteAddress);
+    });
     this.#sockets.on("error", () => {}); // It repeats the server's: `start` tells.
     this.#server.on("tlsClientError", (error, { remoteAddress }) => this.#refused(error, remoteAddress));
   }
@@ -143,10 +149,7 @@ export class Hub {
         else if (said.type === "state") this.#change(seat, said.hold);
         else seat.hear(said, payload);
       } catch {
-        socket.close(
-          4001,
-          "The message cannot be read. Check that the fleet node and the coordinator run the same version.",
-        );
+        socket.close(4001, "The message cannot be read.");
       }
     });
     socket.once("close", (code) => {
@@ -160,6 +163,13 @@ export class Hub {
     if (code !== OTHER_KEY || steadyNow() < this.#refusedAt + REFUSED_MS) return;
     this.#refusedAt = steadyNow();
     this.#options.log.warn({ address, hint: JOIN_AGAIN }, "rejected a machine with a different join code");
+  }
+
+  #turnAway(socket: WebSocket, mismatch: string, address: string | undefined): void {
+    socket.on("error", () => {}).close(4003, mismatch);
+    if (steadyNow() < this.#refusedAt + REFUSED_MS) return;
+    this.#refusedAt = steadyNow();
+    this.#options.log.warn({ address, hint: mismatch }, "rejected a machine of another release");
   }
 
   #join(hello: Hello, socket: WebSocket): SeatLink | undefined {

@@ -9,7 +9,6 @@ const count = z.number().int().nonnegative();
 export const seatSaysSchema = z.discriminatedUnion("type", [
   z.object({
     type: z.literal("hello"),
-    version: text,
     /** Stays the same over restarts of a machine, also where its disk does not. */
     seat: z.string().regex(/^[0-9a-f]{16}$/),
     /** It is shown in terminals, which obey control characters. */

@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { describeError } from "@conun/sdk";
+import { PROTOCOL_HEADER, PROTOCOL_HEADERS, protocolMismatch } from "@conun/sdk/internal";
 import { WebSocket } from "ws";
 import { FragmentSender } from "./fragment-sender.ts";
 import { decodeMessage, encodeMessage } from "./framing.ts";
@@ -14,7 +15,6 @@ export interface SeatOptions extends Surroundings {
   readonly id: string;
   readonly name: string;
   readonly group: string;
-  readonly version: string;
 }
 
 /** A hub that says nothing for so long is gone. */
@@ -60,17 +60,24 @@ export class Seat {
 
   /** One connection, from hello to its end. Returns why it ended. */
   async #serve(signal: AbortSignal): Promise<string> {
-    const { code, group, id, name, version } = this.#options;
+    const { code, group, id, name } = this.#options;
     const hub = this.#hubs[0] as HubPlace;
     const options = { ...seatSecurity(code.key), handshakeTimeout: SILENCE_MS, maxPayload: MAX_BYTES };
-    const socket = new WebSocket(`wss://${writePlace(hub)}/`, options);
+    const socket = new WebSocket(`wss://${writePlace(hub)}/`, { ...options, headers: PROTOCOL_HEADERS });
     // Masking and encrypting a large output at once would block the process until the coordinator takes it for dead.
     const outgoing = new FragmentSender(socket, () => undefined);
     const say = (said: SeatSays, payload?: Uint8Array) => {
       if (socket.readyState === WebSocket.OPEN) void outgoing.send(encodeMessage(said), payload);
     };
     const tasks = new SeatTasks({ ...this.#options, say });
-    socket.once("open", () => say({ type: "hello", version, seat: id, name, group, cores: availableParallelism() }));
+    let mismatch: string | undefined;
+    socket.once("upgrade", ({ headers }) => {
+      mismatch = protocolMismatch(headers[PROTOCOL_HEADER], { own: "this machine", peer: "the coordinator" });
+    });
+    socket.once("open", () => {
+      if (mismatch === undefined) say({ type: "hello", seat: id, name, group, cores: availableParallelism() });
+      else socket.close();
+    });
     socket.on("message", (bytes: Buffer) => {
       const message = decodeMessage(bytes);
       const said = message.said as HubSays | HubNews;
@@ -78,7 +85,8 @@ export class Seat {
       else tasks.hear(said, message.payload);
     });
     try {
-      return await untilClosed(socket, SILENCE_MS, signal);
+      const why = await untilClosed(socket, SILENCE_MS, signal);
+      return mismatch ?? why;
     } finally {
       await tasks.stop();
     }

@@ -109,12 +109,11 @@ export class Download {
         const reachMs = Math.max(TIMEOUT_MS.reach, REACH_FACTOR * (steadyNow() - began));
         return holders.flatMap((holder) => {
           const url = peerUrl(holder, scope);
-          // An older service passes no keys on.
           const isUnprotected = server.key !== undefined && holder.key === undefined;
           return url === undefined || isUnprotected ? [] : peerSource(url, holder.key, reachMs);
         });
       } catch {
-        // A service that is down or too old, a plain gateway, or no port to listen on.
+        // A service that is down, a plain gateway, or no port to listen on.
         const endedAt = steadyNow();
         // Without another one, the block must come from that service anyway, so no time was lost.
         this.#trackers.record(name, { ms: trackers.length > 1 ? endedAt - began : 0, endedAt, hasFailed: true });

@@ -1,6 +1,6 @@
 import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
 import { fetchRoom } from "@conun/sdk/internal/pools";
-import type { PushOutputs, Receipt, WantedReceipt } from "@conun/sdk/internal/storage";
+import { mismatchOfService, type PushOutputs, type Receipt, type WantedReceipt } from "@conun/sdk/internal/storage";
 import {
   buildManifestUri,
   contentCid,
@@ -198,9 +198,10 @@ export class StorageClients {
     return this.#service(url).storage.has(cid, { signal });
   }
 
-  /** Whether a storage service answers; throws what it failed with. */
-  async check(url: string, signal: AbortSignal): Promise<void> {
-    await this.#service(url).storage.addresses({ signal });
+  /** Names the machine to upgrade, if a storage service has another protocol. Throws if the service does not answer. */
+  async mismatchAt(url: string, signal: AbortSignal): Promise<string | undefined> {
+    const limits = await this.#service(url).storage.limits?.({ signal });
+    return limits && mismatchOfService(url, limits);
   }
 
   async stop(): Promise<void> {

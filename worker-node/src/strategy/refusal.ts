@@ -66,6 +66,7 @@ export const REFUSALS = {
   "program-unavailable": "The program could not be fetched from the places the job names.",
   "inputs-unavailable": "The inputs could not be fetched from the places the job names.",
   "outputs-refused": "No storage that the job names, and none of `storage.publish`, takes its outputs from workers.",
+  "protocol-mismatch": "Its storage service and this worker are of different releases. Upgrade the older one.",
   "keeper-not-found": "Payment needs a receipt from a storage attester that does not answer, or rejects its outputs.",
   "keeper-owes": "Its storage attester owes a receipt for your outputs: `conun-worker status` shows which, and why.",
   "not-a-reader":

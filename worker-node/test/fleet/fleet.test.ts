@@ -62,7 +62,7 @@ describe("fleet", function () {
     const stop = new AbortController();
     const sitting = { stop, reading: CALM, over: Promise.resolve() };
     const seat = new Seat({
-      ...{ code: readJoinCode(hub.joinCode ?? ""), name, group, version: "1", log, stateDir: stage.folder() },
+      ...{ code: readJoinCode(hub.joinCode ?? ""), name, group, log, stateDir: stage.folder() },
       id: Buffer.from(name.padEnd(8)).toString("hex"),
       machine: () => ({ read: async () => sitting.reading, close: () => undefined }),
     });
@@ -143,7 +143,7 @@ describe("fleet", function () {
     const stop = new AbortController();
     const stranger = (key: Buffer, group: string) =>
       new Seat({
-        ...{ code: { host, port, key }, name: "stranger", group, version: "1", log, stateDir: stage.folder() },
+        ...{ code: { host, port, key }, name: "stranger", group, log, stateDir: stage.folder() },
         ...{ id: "0".repeat(16), machine: () => expect.fail(), onState: (text: string) => void said.push(text) },
       }).run(stop.signal);
     const both = [stranger(newFleetKey(), "default"), stranger(readJoinCode(hub.joinCode ?? "").key, "bar")];

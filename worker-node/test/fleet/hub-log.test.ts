@@ -1,11 +1,15 @@
 import { once } from "node:events";
+import { createServer } from "node:https";
+import { tmpdir } from "node:os";
+import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import { expect } from "chai";
-import { WebSocket } from "ws";
+import { WebSocket, WebSocketServer } from "ws";
 import { Dispatcher } from "../../src/fleet/dispatcher.ts";
 import { encodeMessage } from "../../src/fleet/framing.ts";
 import { Hub } from "../../src/fleet/hub.ts";
-import { newFleetKey } from "../../src/fleet/join-code.ts";
-import { seatSecurity } from "../../src/fleet/secure.ts";
+import { newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
+import { hubSecurity, seatSecurity } from "../../src/fleet/secure.ts";
+import { TestSeat } from "../lib/seats.ts";
 import { until } from "../lib/wait.ts";
 
 describe("what a hub says of its seats", () => {
@@ -34,14 +38,30 @@ describe("what a hub says of its seats", () => {
     expect(lines[0]).to.match(/rejected a machine with a different join code.*conun-worker fleet/);
   });
 
+  it("turns away a node of an earlier release, and tells it to upgrade", async () => {
+    const [, reason] = await once(new WebSocket(`wss://127.0.0.1:${port}/`, seatSecurity(key)), "close");
+    expect(String(reason)).to.include("Upgrade CONUN on the fleet node: it has protocol 1");
+  });
+
+  it("is not joined by a node if it is of an earlier release itself", async () => {
+    await using server = createServer(hubSecurity(key));
+    const heard = [];
+    new WebSocketServer({ server }).on("connection", (socket) => socket.on("message", (said) => heard.push(said)));
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const seat = new TestSeat(writeJoinCode({ host: "127.0.0.1", port: server.address().port, key }), "pc", tmpdir());
+    await until("it says why", () => seat.state !== "" || undefined, 5).finally(() => seat.leave());
+    expect(seat.state).to.include("Upgrade CONUN on the coordinator: it has protocol 1");
+    expect(heard).to.deep.equal([]);
+  });
+
   it("tells one that is gone from one that left", async () => {
     for (const [end, said] of [
       ["terminate", /disconnected unexpectedly.*reconnects/],
       ["close", /a fleet node left/],
     ] as const) {
-      const seat = new WebSocket(`wss://127.0.0.1:${port}/`, seatSecurity(key));
+      const seat = new WebSocket(`wss://127.0.0.1:${port}/`, { ...seatSecurity(key), headers: PROTOCOL_HEADERS });
       await once(seat, "open");
-      const hello = { type: "hello", version: "1", seat: "0".repeat(16), name: "pc-1", group: "default", cores: 1 };
+      const hello = { type: "hello", seat: "0".repeat(16), name: "pc-1", group: "default", cores: 1 };
       seat.send(encodeMessage(hello as never));
       await once(seat, "message");
       seat[end]();

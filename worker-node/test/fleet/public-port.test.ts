@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { WebSocket } from "ws";
 import { until } from "../../../test/lib/until.ts";
@@ -72,7 +73,7 @@ describe("the port of a public coordinator", () => {
     const say = (said, payload?: Uint8Array) => socket.send(encodeMessage(said, payload));
     const hello = (key = newKey(), text = challengeText(url, heard[0].nonce)) => {
       const signature = key.signMessageSync(text);
-      say({ type: "hello", protocol: 1, address: key.address, signature, cores: 2, memoryBytes: MIB });
+      say({ type: "hello", protocol: PROTOCOL_VERSION, address: key.address, signature, cores: 2, memoryBytes: MIB });
       return closed;
     };
     return { socket, heard, closed, say, hello };
@@ -111,6 +112,18 @@ describe("the port of a public coordinator", () => {
       );
     };
     await Promise.all([1, 2, 3].map(echo));
+  });
+
+  it("names the machine to upgrade when a node has another protocol", async () => {
+    await open();
+    for (const [protocol, older] of [
+      [1, "this machine"],
+      [PROTOCOL_VERSION + 1, "the coordinator"],
+    ]) {
+      const { socket, say } = await dial();
+      say({ type: "hello", protocol });
+      expect(String((await once(socket, "close"))[1])).to.include(`Upgrade CONUN on ${older}:`);
+    }
   });
 
   it("tells the size of a release's file, which the web app asks for with HEAD, and refuses writes", async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { processOutput } from "@conun/cli-kit/internal";
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { conunPaths, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";
@@ -18,6 +19,7 @@ import { services } from "../../src/installation/service/services.ts";
 import { perform } from "../../src/installation/step.ts";
 import { readStatus } from "../../src/services/status/status-file.ts";
 import { SCHEMA_VERSION } from "../../src/store/database.ts";
+import { type OtherRelease, openOtherRelease } from "../lib/other-release.ts";
 import { Stage } from "../lib/stage.ts";
 
 use(chaiAsPromised);
@@ -26,11 +28,12 @@ const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta
 const node = (file: string): string => `'${process.execPath}' --conditions=conun-source '${file}' "$@"`;
 const WORKER = node(scriptOf("worker-node/src/main.ts"));
 
-describe("an update of a worker that runs as a service", function () {
+describe("an update of a worker that runs as a service, in a network of another protocol", function () {
   this.timeout(600_000);
   const former = { ...process.env };
   let folder: string;
   let stage: Stage;
+  let storage: OtherRelease;
   const path = (...parts: string[]): string => join(folder, ...parts);
 
   /** A program that says it is of a version, and does something when it is started as a worker. */
@@ -74,7 +77,8 @@ describe("an update of a worker that runs as a service", function () {
     writeFileSync(path("password"), "a password\n", { mode: 0o600 });
 
     stage = await Stage.open();
-    const { anvil, storage, deployment } = stage;
+    const { anvil, deployment } = stage;
+    storage = await openOtherRelease(stage.storage.url, PROTOCOL_VERSION + 1);
     await saveNetwork({ name: "local", rpc: [anvil.url], storage: [storage.url], deployment });
     const key = stage.wallet(1).privateKey;
     await writeKeystore(join(conunPaths().keystores, "operator.json"), key, [async () => "a password"], { scryptN: 2 });
@@ -92,6 +96,7 @@ describe("an update of a worker that runs as a service", function () {
   after(async () => {
     if (folder === undefined) return;
     await stopService(services("linux")[0]);
+    await storage?.stop();
     await stage?.close();
     process.env = former;
     rmSync(folder, { recursive: true, force: true });

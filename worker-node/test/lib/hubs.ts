@@ -90,7 +90,7 @@ export class Hubs {
 
   seat(code: JoinCode): void {
     const seat = new Seat({
-      ...{ code, id: "5".repeat(16), name: "pc", group: "default", version: "1", log, stateDir: this.#stage.folder() },
+      ...{ code, id: "5".repeat(16), name: "pc", group: "default", log, stateDir: this.#stage.folder() },
       machine: () => expect.fail(),
     }).run(this.#stopping.signal);
     this.#ends.push(() => seat);

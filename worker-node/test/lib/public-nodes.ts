@@ -1,3 +1,4 @@
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { compileProgram, pin, programId, Runner } from "@conun/vm";
 import { type BaseWallet, hexlify, randomBytes, Wallet } from "ethers";
 import type { ClientOptions } from "ws";
@@ -29,7 +30,7 @@ export async function publicSection() {
 export const NO_EARNINGS = { tasks: 0, pending: "0", earned: "0", heldBack: "0", due: "0", paid: "0" };
 
 export const termsAt = (url: string) => ({
-  protocol: 1,
+  protocol: PROTOCOL_VERSION,
   url,
   sharePercent: 15,
   holdBackPercent: 50,

@@ -31,7 +31,7 @@ export class TestSeat {
     this.name = name;
     const id = Buffer.from(name.padEnd(8)).toString("hex");
     const seat = new Seat({
-      ...{ code: readJoinCode(joinCode), id, name, group: "default", version: "1", stateDir },
+      ...{ code: readJoinCode(joinCode), id, name, group: "default", stateDir },
       log: createLog("silent"),
       machine: () => {
         throw new Error("these seats always compute");

@@ -51,6 +51,8 @@ export type JobOptions = Partial<JobSpec> & {
   readonly program?: Uint8Array;
   readonly exclude?: readonly string[];
   readonly continues?: { readonly run: JobId; readonly links: string };
+  /** The storage that the job names, in place of the stage's. */
+  readonly provider?: string;
 };
 
 /** The program that counts primes up to the number on its standard input. */
@@ -171,6 +173,7 @@ export class Stage {
     program = PRIMES,
     exclude,
     continues,
+    provider = this.storage.url,
     ...changes
   }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
     const { requester, storage } = this;
@@ -219,7 +222,7 @@ export class Stage {
       extension: ZERO_HASH,
       ...changes,
     };
-    const hint = buildManifestUri({ cid: manifest.cid, providers: [storage.url] });
+    const hint = buildManifestUri({ cid: manifest.cid, providers: [provider] });
     const { jobId } = await post(requester, { spec, hint });
     return { jobId, spec };
   }

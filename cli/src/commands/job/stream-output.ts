@@ -4,7 +4,7 @@ import type { TaskResult } from "@conun/sdk";
 import { isLost, UNDELIVERED } from "@conun/sdk/internal/node";
 import { splitOutput } from "@conun/vm/internal/pack";
 
-/** The most that one event carries. Readers of earlier releases expect so much in one piece. */
+/** The most that one event carries. */
 const WHOLE_BYTES = { stored: 256 * 2 ** 20, inMemory: 380 * 2 ** 20 } as const;
 const PIECE_BYTES = 4 * 2 ** 20;
 

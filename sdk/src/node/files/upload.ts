@@ -6,13 +6,11 @@ import { type Claim, claimMessage, NO_JOB } from "../../files/protocol.ts";
 import { atFileService, type FileService, objectsOf, type Writer } from "../../files/service.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { logServicesOf } from "../../logs/http.ts";
-import { transferLimit } from "../../outages/limit.ts";
-import { throughOutage } from "../../outages/retry.ts";
 import { sizeText, totalSize } from "../../sizes.ts";
 import { LEAF_BYTES } from "../../storage/cid.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { anyMember } from "../../storage/http/group.ts";
-import { httpStorage } from "../../storage/http/http-storage.ts";
+import { limitsForNewJob } from "../../storage/protocol.ts";
 import { putMissing } from "../../storage/publish/objects.ts";
 import type { AbortOptions, Storage } from "../../storage/storage.ts";
 import { BlockBatches } from "./batches.ts";
@@ -68,7 +66,7 @@ export async function uploadInputs(
   options: UploadOptions = {},
 ): Promise<void> {
   // Before anything has begun, a service that is down is reported at once.
-  const quota = (await storage.limits?.(options))?.quotaBytes;
+  const quota = (await limitsForNewJob(storage, options))?.quotaBytes;
   const writer = { owner: signing(client).address.toLowerCase(), job: NO_JOB };
   const send = (service: FileService, others: readonly FileService[]): Promise<void> =>
     sendMissing(service, others, writer, files, options);
@@ -109,8 +107,7 @@ export async function uploadOutputs(
     }),
   );
   if (isHeld) return files;
-  const endpoint = storage.endpoint?.();
-  await putEach(endpoint ? httpStorage({ ...endpoint, outputs: options.outputs }) : storage, local, job.until, options);
+  await putEach(storage, local, job.until, options);
   return files;
 }
 
@@ -171,7 +168,7 @@ async function sendMissing(
   }
 }
 
-/** For adapters and older services, which have only plain pins. */
+/** For adapters, which have only plain pins. */
 function putEach(
   storage: Storage,
   files: readonly LocalFile[],
@@ -180,8 +177,7 @@ function putEach(
 ): Promise<void> {
   const { signal } = options;
   return sendEach(files, options, async ({ path, file }, reading) => {
-    const put = () => putMissing(() => storedContent(path, file, reading), storage, { until, signal, cid: file.cid });
-    return (await throughOutage(put, signal, { seconds: transferLimit([storage.endpoint?.().url]) })).cid;
+    return (await putMissing(() => storedContent(path, file, reading), storage, { until, signal, cid: file.cid })).cid;
   });
 }
 

@@ -6,6 +6,7 @@ import type { ImageBlob } from "../../runtimes/container-program.ts";
 import { totalSize } from "../../sizes.ts";
 import { writeFile } from "../../storage/blocks/write-file.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
+import { limitsForNewJob } from "../../storage/protocol.ts";
 import { putMissing } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import { findOrMake } from "../packages/lock.ts";
@@ -41,7 +42,7 @@ const storedSchema = z.object({ cid: z.string(), size: z.int() });
  * Stores the blobs of an image as streams, and checks their digests. A blob whose CID this machine knows is not read again
  * while the storage has it.
  *
- * @throws ConunError `IMAGE_INVALID`; StorageError.
+ * @throws ConunError `IMAGE_INVALID`; StorageError, `STORAGE_DENIED` if the service has another protocol.
  */
 export async function publishImage(
   image: LocalImage,
@@ -49,7 +50,7 @@ export async function publishImage(
   options: PublishImageOptions = {},
 ): Promise<StoredImage> {
   const { signal } = options;
-  const [size, quota] = [totalSize(image.layers), (await storage.limits?.({ signal }))?.quotaBytes];
+  const [size, quota] = [totalSize(image.layers), (await limitsForNewJob(storage, { signal }))?.quotaBytes];
   if (quota !== undefined && size > quota) {
     const message = `The image has ${megabytes(size)}, more than the storage service's whole quota of ${megabytes(quota)}.`;
     const hint =

@@ -51,9 +51,9 @@ export class LogFeed {
       return service.reading;
     });
     await Promise.any(readings).catch(({ errors }: AggregateError) => {
-      const hint = "Ask its administrator to upgrade it. The result of a failed task has the end of its log.";
-      const tooOld = storageError("STORAGE_NOT_FOUND", "The job's storage service keeps no logs.", undefined, hint);
-      throw errors.find((error) => !isNotFound(error)) ?? tooOld;
+      const hint = "It needs a connection to the chain for that. The result of a failed task has the end of its log.";
+      const noLogs = storageError("STORAGE_NOT_FOUND", "The job's storage service keeps no logs.", undefined, hint);
+      throw errors.find((error) => !isNotFound(error)) ?? noLogs;
     });
     await pTimeout(Promise.allSettled(readings), { milliseconds: this.#patienceMs, message: false });
     await Promise.allSettled(this.#services.map(({ isAnswering, reading }) => isAnswering && reading));

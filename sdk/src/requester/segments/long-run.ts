@@ -74,24 +74,8 @@ interface Driver {
 type Signal = Pick<DriveOptions, "signal">;
 
 /** Whether the storage service would take a long run of this client. */
-export async function hasRelay(
-  client: Client,
-  { storage }: Storages,
-  { signal, confirms }: Signal & { readonly confirms?: boolean | undefined } = {},
-): Promise<boolean> {
-  return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), confirms, signal })) === true;
-}
-
-/** Whether the relay is of a release that cannot confirm segments. Its runs go on without the requester, as they did there. */
-async function hasOldRelay(client: Client, storages: Storages, options: Signal): Promise<boolean> {
-  try {
-    return (
-      !(await hasRelay(client, storages, { ...options, confirms: true })) && (await hasRelay(client, storages, options))
-    );
-  } catch (error) {
-    if (error instanceof StorageError) return false;
-    throw error;
-  }
+export async function hasRelay(client: Client, { storage }: Storages, { signal }: Signal = {}): Promise<boolean> {
+  return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), signal })) === true;
 }
 
 /** See `Conun.longRun`. */
@@ -128,10 +112,7 @@ export async function startLongRun(job: SegmentJob, parts: RunParts, options: St
   if (options.relay === false) await writeNoRelay(job, signal);
   let confirms = await readConfirms(job, { signal });
   if (record === undefined) {
-    confirms ||=
-      options.sample !== true &&
-      isConfirmable(spec) &&
-      ((await readNoRelay(job, { signal })) || !(await hasOldRelay(client, parts.storages, { signal })));
+    confirms ||= options.sample !== true && isConfirmable(spec);
     if (confirms) await writeConfirms(job, signal);
     await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
   }
@@ -178,7 +159,7 @@ class Run implements LongRun {
     if (await readNoRelay(this.job, { signal })) return false;
     const { client } = this.job;
     const [key, { postedBlock: fromBlock }] = [await this.#getKey(), await this.job.state({ signal })];
-    const options = { mayReceive: (url: string) => mayReceiveKey(client, url), confirms: this.confirms, signal };
+    const options = { mayReceive: (url: string) => mayReceiveKey(client, url), signal };
     try {
       this.#relayed =
         (await this.#parts.storages.storage.relayRun?.({ jobId: this.id, fromBlock, key }, options)) === true;

@@ -33,8 +33,8 @@ interface Bringing {
 type Accepted = ReturnType<typeof settledOutputs>[number];
 
 /**
- * Has the workers of accepted results paid whose outputs are with the keeper, and who have not brought its receipt: older
- * workers know of none. Pay for outputs that the keeper lacks stays withheld.
+ * Has the workers of accepted results paid whose outputs are with the keeper, and who have not brought its receipt.
+ * Pay for outputs that the keeper lacks stays withheld.
  *
  * @returns The state that tells of it.
  */

@@ -43,12 +43,6 @@ export class Channel {
     this.#link = new ChannelLink({ channel, hint, signer: client.signer as Signer, address: spec.requester });
   }
 
-  /** The owners none of whose workers has reported. Those of older releases would compute a seal again. */
-  get outsiders(): Address[] {
-    const joined = new Set([...this.#peers.keys()].map((operator) => this.#owners.get(operator)));
-    return [...new Set(this.#owners.values())].filter((owner) => !joined.has(owner));
-  }
-
   async open(): Promise<void> {
     await this.refresh();
     void this.#listen();

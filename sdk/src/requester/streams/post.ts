@@ -24,16 +24,14 @@ const mayBePosted = (error: unknown): boolean =>
 export async function postSeal(
   { conun, program }: StreamParts,
   budget: StreamBudget,
-  { terms, channel }: Unsealed,
+  { terms }: Unsealed,
   seal: Seal,
 ): Promise<PostedTasks> {
   const { tasks } = seal;
   const planned = sealOptions(terms, seal);
   const hold = budget.hold(planned.budget);
-  // A deterministic task gives the same result on whichever worker.
-  const exclude = terms.isDeterministic ? planned.exclude : [...(planned.exclude ?? []), ...channel.outsiders];
   const inputs = tasks.map(({ input }) => input);
-  const post = async () => conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED, exclude }));
+  const post = async () => conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED }));
   const job = await pRetry(post, { ...SEAL_RETRIES, shouldRetry: ({ error }) => !mayBePosted(error) });
   return { job, tasks, hold, isSeal: true };
 }

@@ -36,7 +36,7 @@ async function post(url: string, body: object, signal: AbortSignal): Promise<Run
   return data as Runners;
 }
 
-/** Asks a storage service who runs these segments. @throws StorageError, also if the service is too old to know. */
+/** Asks a storage service who runs these segments. @throws StorageError */
 export function fetchRunners(url: string, segments: readonly string[], signal: AbortSignal): Promise<Runners> {
   return post(url, { segments }, signal);
 }

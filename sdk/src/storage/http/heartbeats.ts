@@ -24,7 +24,6 @@ const answerSchema = z.object({
   // A service must not choose any other text for an operator to sign.
   nonce: z.string().check(z.regex(/^[0-9a-f]{32}$/)),
   workers: z.record(z.string(), z.object({ age: z.number(), missed: z.number(), report: reportSchema })),
-  takesReports: z.optional(z.boolean()),
 });
 
 async function ask(
@@ -41,13 +40,12 @@ async function ask(
 }
 
 interface Attachment {
-  /** Left out for an older service. */
   readonly report?: string | undefined;
   /** Whether it is sent between the regular heartbeats, because the report has changed. */
   readonly isUpdate?: boolean;
 }
 
-/** Tells a storage service that an operator's worker runs. @throws StorageError, also if the service takes no heartbeats. */
+/** Tells a storage service that an operator's worker runs. @throws StorageError */
 export function sendHeartbeat(
   url: string,
   operator: Signer,
@@ -55,19 +53,17 @@ export function sendHeartbeat(
   attachment: Attachment = {},
 ): Promise<void> {
   return within(url, TIMEOUT_MS, signal, async (limited) => {
-    const { nonce, takesReports } = await ask(url, [], limited);
-    if (attachment.isUpdate && !takesReports) return;
-    const attached = takesReports ? attachment : {};
-    const signature = await operator.signMessage(heartbeatMessage(nonce, attached.report));
-    const body = JSON.stringify({ operator: await operator.getAddress(), nonce, signature, ...attached });
-    const path = attached.report === undefined ? PATH : `${PATH}?report`;
+    const { nonce } = await ask(url, [], limited);
+    const signature = await operator.signMessage(heartbeatMessage(nonce, attachment.report));
+    const body = JSON.stringify({ operator: await operator.getAddress(), nonce, signature, ...attachment });
+    const path = attachment.report === undefined ? PATH : `${PATH}?report`;
     const headers = { "content-type": "application/json" };
     // A service that has too many heartbeats is not asked again: the next one comes soon.
     await send({ url }, { method: "POST", path, headers, body, signal: limited }, Number.POSITIVE_INFINITY);
   });
 }
 
-/** Asks the HTTP services among some providers. One that is down, or takes no heartbeats, knows of no worker. */
+/** Asks the HTTP services among some providers. One that is down knows of no worker. */
 export async function fetchHeartbeats(
   providers: readonly string[],
   operators: readonly Address[],

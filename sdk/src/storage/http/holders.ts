@@ -22,7 +22,7 @@ const answerSchema = z.object({ peers: z.array(z.object({ host: z.string(), port
 /**
  * Tells a storage service that this machine serves a block on a port, and learns who did so earlier. The answer is untrusted.
  *
- * @throws StorageError, also from a service that does not know the request; what `fetch` throws.
+ * @throws StorageError, or what `fetch` throws.
  */
 export function announceBlock(url: string, cid: string, port: number, signal: AbortSignal): Promise<Holder[]> {
   return announce(url, cid, { port }, signal);

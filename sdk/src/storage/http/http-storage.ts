@@ -81,7 +81,7 @@ const statusSchema = z.object({
   addresses: z.array(z.string()),
   writes: z.optional(z.string()),
   relay: z.optional(z.boolean()),
-  relayConfirms: z.optional(z.boolean()),
+  protocol: z.optional(z.int()),
   quotaBytes: z.optional(z.number()),
   room: z.optional(z.object({})),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
@@ -218,7 +218,7 @@ class HttpStorage implements ServiceClient {
 
   async limits({ signal }: AbortOptions = {}): Promise<ServiceLimits> {
     const status = await this.#status(signal);
-    return { quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
+    return { protocol: status.protocol, quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {
@@ -237,7 +237,6 @@ class HttpStorage implements ServiceClient {
       await this.#json({ path: `v0/jobs/${jobId}` }, jobSchema, signal);
       return true;
     } catch (error) {
-      // A service that knows no jobs answers that there is nothing, too.
       if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return false;
       throw error;
     }
@@ -271,10 +270,9 @@ class HttpStorage implements ServiceClient {
     return this.#json({ method: "POST", path: "v0/checkpoints", body, headers }, resumedSchema, signal, BUNDLE_TIMEOUT);
   }
 
-  async hasRelay({ mayReceive, confirms, signal }: RelayOptions): Promise<boolean> {
+  async hasRelay({ mayReceive, signal }: RelayOptions): Promise<boolean> {
     if (!mayReceive(this.#endpoint.url)) return false;
-    const { relay, relayConfirms } = await this.#status(signal);
-    return (confirms ? relayConfirms : relay) === true;
+    return (await this.#status(signal)).relay === true;
   }
 
   async relayRun({ jobId, ...run }: RelayedRun, options: RelayOptions): Promise<boolean> {

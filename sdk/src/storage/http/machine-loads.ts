@@ -35,7 +35,7 @@ async function loadsAt(
 /**
  * Each operator's load in the last `seconds`, from the service that has most of it. An operator without any is left out.
  *
- * @throws StorageError if no service answers, as when all are of an older release.
+ * @throws StorageError if no service answers.
  */
 export async function fetchLoads(
   providers: readonly string[],

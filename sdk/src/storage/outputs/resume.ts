@@ -54,7 +54,7 @@ export async function resumeOutput(
   try {
     if (storage.resumeOutput !== undefined) return await storage.resumeOutput(output, options);
   } catch (error) {
-    // This is also the answer of a service without the route.
+    // Another provider may have the bundle.
     if (!(error instanceof StorageError && error.code === "STORAGE_NOT_FOUND")) throw error;
   }
   const reading = { providers, maxBytes: MAX_JOINED_BUNDLE, timeout: DOWNLOAD_MS, signal: options.signal };

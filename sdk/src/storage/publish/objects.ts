@@ -5,6 +5,7 @@ import { encodeJobManifest, type ManifestFields, manifestDigest } from "../codec
 import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/outputs-bundle.ts";
 import { StorageError, storageError } from "../errors.ts";
 import { buildManifestUri } from "../manifest-uri.ts";
+import { limitsForNewJob } from "../protocol.ts";
 import type { Content, PutOptions, Storage, Stored } from "../storage.ts";
 
 /** Largest program that is stored or fetched unless the caller says otherwise. */
@@ -64,6 +65,7 @@ export async function publishJobManifest(
   options?: PutOptions,
 ): Promise<Published & { readonly digest: Hex }> {
   const bytes = encodeJobManifest(manifest);
+  await limitsForNewJob(storage, options);
   return { ...(await publish(bytes, storage, options)), digest: manifestDigest(bytes) };
 }
 

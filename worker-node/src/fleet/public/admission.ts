@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { Address } from "@conun/sdk";
+import { protocolMismatch } from "@conun/sdk/internal";
 import { RateLimit } from "@conun/sdk/internal/node";
 import { getAddress, hexlify, verifyMessage } from "ethers";
 import { overBudget, type PortLimits, placeFor } from "./limits.ts";
@@ -56,7 +57,9 @@ export class Admission {
     peer.once("end", stopWaiting);
     peer.once("message", (said) => {
       stopWaiting();
-      this.#verify(peer, helloSchema.parse(said), challengeText(terms.url, nonce));
+      const mismatch = protocolMismatch(Object(said).protocol, { own: "the coordinator", peer: "this machine" });
+      if (mismatch === undefined) this.#verify(peer, helloSchema.parse(said), challengeText(terms.url, nonce));
+      else peer.close("invalid", mismatch);
     });
     void peer.send({ type: "challenge", nonce, terms });
   }

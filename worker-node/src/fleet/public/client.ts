@@ -1,5 +1,5 @@
 import { describeError } from "@conun/sdk";
-import { plainText, sleep } from "@conun/sdk/internal";
+import { PROTOCOL_VERSION, plainText, protocolMismatch, sleep } from "@conun/sdk/internal";
 import { RateLimit } from "@conun/sdk/internal/node";
 import { proxyAgentFor } from "@conun/sdk/node";
 import type { BaseWallet } from "ethers";
@@ -12,7 +12,6 @@ import {
   type CoordinatorMessage,
   challengeText,
   type NodeHello,
-  PROTOCOL,
   readCoordinatorMessage,
   SOCKET_OPTIONS,
   type Statement,
@@ -88,9 +87,11 @@ async function connect(options: NodeOptions, onClose: (code: number) => void, si
   const hear = (said: CoordinatorMessage, payload: Uint8Array): void => {
     if (said.type === "challenge" && terms === undefined) {
       terms = said.terms;
+      const mismatch = protocolMismatch(terms.protocol, { own: "this machine", peer: "the coordinator" });
+      if (mismatch !== undefined) return void leave(mismatch);
       if (terms.url !== url) return void leave(`The coordinator's URL is ${terms.url}: join with that one.`);
       const signature = key.signMessageSync(challengeText(url, said.nonce));
-      say({ type: "hello", protocol: PROTOCOL, address: key.address, signature, cores, memoryBytes });
+      say({ type: "hello", protocol: PROTOCOL_VERSION, address: key.address, signature, cores, memoryBytes });
     } else if (said.type === "challenge" || terms === undefined) throw new TypeError("not in order");
     else if (said.type !== "statement") orders?.hear(said, payload);
     else if (statements.wait(url) === 0) {
@@ -106,7 +107,7 @@ async function connect(options: NodeOptions, onClose: (code: number) => void, si
       const { said, payload } = readCoordinatorMessage(bytes);
       hear(said, payload);
     } catch {
-      leave("The coordinator has sent an invalid message. Check that this node is up to date.");
+      leave("The coordinator has sent an invalid message.");
     }
   });
   try {

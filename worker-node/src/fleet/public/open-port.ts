@@ -1,6 +1,6 @@
 import { cloneRelease, isOwn, readApp } from "@conun/cli-kit/internal";
 import type { Address, Client } from "@conun/sdk";
-import { DAY_MS, isClearText, throughOutage } from "@conun/sdk/internal";
+import { DAY_MS, isClearText, PROTOCOL_VERSION, throughOutage } from "@conun/sdk/internal";
 import { getDirectory } from "@conun/sdk/internal/pools";
 import { servicesOf } from "@conun/sdk/members";
 import type { Logger } from "pino";
@@ -13,7 +13,7 @@ import type { NodeAccounts } from "./accounts.ts";
 import type { PublicFleet } from "./open.ts";
 import { HOLD_BACK } from "./pay/balance.ts";
 import { PublicPort } from "./port.ts";
-import { coordinatorUrl, PROTOCOL, type Statement, type Terms } from "./protocol.ts";
+import { coordinatorUrl, type Statement, type Terms } from "./protocol.ts";
 
 type Settings = NonNullable<Config["public"]>;
 type Network = Pick<WorkerOptions, "members" | "money" | "rpc" | "storage">;
@@ -51,7 +51,7 @@ export async function openPublicPort(given: Given, signal: AbortSignal): Promise
   const { chainId, deployment } = client;
   const validator = network.members?.find((member) => !isClearText(member.url)) ?? network.members?.[0];
   const terms = (): Terms => ({
-    protocol: PROTOCOL,
+    protocol: PROTOCOL_VERSION,
     url,
     sharePercent: settings.share_percent,
     holdBackPercent: HOLD_BACK.percent,

@@ -113,7 +113,7 @@ export class Peer extends EventEmitter<Events> {
       else this.#charge(1 + payload.length / WIRE_LIMITS.jsonBytes);
       if (!this.#hasEnded) this.emit("message", said, payload);
     } catch {
-      this.close("invalid", "The message cannot be read. Check that the node is up to date.");
+      this.close("invalid", "The message cannot be read.");
     }
   }
 

@@ -2,12 +2,10 @@
 //
 // The coordinator sends `challenge`, the node `hello`, and the coordinator a first `statement`. The node then counts as
 // paused until it sends `state`. Tasks and answers are those of a private fleet: see ../messages.ts.
-import { isClearText, plainText } from "@conun/sdk/internal";
+import { isClearText, PROTOCOL_VERSION, plainText } from "@conun/sdk/internal";
 import { memberUrl } from "@conun/sdk/members";
 import * as z from "zod/mini";
 import { decodeMessage } from "../framing.ts";
-
-export const PROTOCOL = 1;
 
 /** Below the coordinator's URL. `terms` and `statement` (followed by a node's address) answer GET with JSON. */
 export const PATHS = { socket: "/fleet", terms: "/fleet/terms", statement: "/fleet/nodes/" } as const;
@@ -129,7 +127,7 @@ export function readCoordinatorMessage(bytes: Uint8Array): { said: CoordinatorMe
 
 export const helloSchema = z.object({
   type: z.literal("hello"),
-  protocol: z.literal(PROTOCOL),
+  protocol: z.literal(PROTOCOL_VERSION),
   address: z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/)),
   /** Of {@link challengeText}, by EIP-191. */
   signature: z.string().check(z.regex(/^0x[0-9a-f]{130}$/)),

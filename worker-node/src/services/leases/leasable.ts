@@ -5,7 +5,7 @@ import type { Material } from "../../runtime/library.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { LabShared } from "../directory-watch.ts";
 
-/** A seal excludes members too: those of older releases. */
+/** A seal that excludes members is no check. */
 export const isCheck = ({ spec }: JobView, { manifest }: Material): boolean =>
   (manifest.exclude ?? []).length > 0 && streamOfSalt(spec.salt) === undefined;
 

@@ -26,7 +26,7 @@ interface Entry {
   readonly logs: JobLogs;
   uploading?: Promise<boolean> | undefined;
   failingSince?: number | undefined;
-  /** Whether its services have said that they keep no logs, as older ones do. */
+  /** Whether its services have said that they keep no logs. */
   isUnwanted?: boolean;
   dueAt: number;
   storedAt: number;

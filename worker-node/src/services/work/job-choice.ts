@@ -15,6 +15,7 @@ import type { Shared } from "../service.ts";
 import type { Candidate } from "./fair-shares.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
+import type { ProtocolWatch } from "./protocol-watch.ts";
 
 interface JobChoiceParts
   extends Pick<
@@ -34,6 +35,7 @@ interface JobChoiceParts
   readonly containers: { lateRefusalOf(spec: JobSpec, needs: Resources, traits: ProgramTraits): Refusal | undefined };
   readonly preparer: Preparer;
   readonly profit: Profit;
+  readonly protocols: Pick<ProtocolWatch, "refusalOf">;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
   readonly shortage: () => string | undefined;
   /** Results whose keepers owe a receipt. */
@@ -44,7 +46,7 @@ interface JobChoiceParts
 export class JobChoice extends Component<JobChoiceParts> {
   /** Jobs that are worth it. */
   async candidates(jobs: Iterable<JobView> = this.parts.market.jobs): Promise<readonly Candidate[]> {
-    const { account, clock, config, costs, policy, preparer, profit, refusals } = this.parts;
+    const { account, clock, config, costs, policy, preparer, profit, protocols, refusals } = this.parts;
     const now = clock.now();
     const candidates: Candidate[] = [];
     for (const job of jobs) {
@@ -54,8 +56,8 @@ export class JobChoice extends Component<JobChoiceParts> {
       const offer = { now, stepPrice: spec.maxStepPrice, providerFee };
       const first = judgeMembership(job, owner) ?? judgeJob(job, policy, offer);
       const broke = gas < config.gas.min_balance ? refuse("gas-low", `${gas} wei left`) : undefined;
-      const prepared =
-        first ?? this.#drained() ?? broke ?? this.#owing(job) ?? this.#unstaked(job) ?? this.#prepared(job);
+      const unable = first ?? this.#drained() ?? broke ?? this.#owing(job) ?? this.#unstaked(job);
+      const prepared = unable ?? protocols.refusalOf(job) ?? this.#prepared(job);
       if ("reason" in prepared) {
         refusals.refused(job.id, prepared);
         continue;

@@ -1,3 +1,4 @@
+import { PROTOCOL_VERSION } from "@conun/sdk/internal";
 import type { ReadonlySignal } from "@preact/signals";
 import { encodeMessage } from "../../../../../worker-node/src/fleet/framing.ts";
 import type { SeatSays } from "../../../../../worker-node/src/fleet/messages.ts";
@@ -5,7 +6,6 @@ import {
   CLOSE,
   challengeText,
   type NodeHello,
-  PROTOCOL,
   readCoordinatorMessage,
   type Statement,
   socketUrl,
@@ -53,7 +53,7 @@ export async function runSession(options: SessionOptions, signal: AbortSignal): 
     isGreeted = true;
     options.onTerms(terms);
     const signature = key.signMessageSync(challengeText(url, nonce));
-    send({ type: "hello", protocol: PROTOCOL, address: key.address, signature, cores: 1, memoryBytes });
+    send({ type: "hello", protocol: PROTOCOL_VERSION, address: key.address, signature, cores: 1, memoryBytes });
   };
   const receive = (data: ArrayBuffer): void => {
     const { said, payload } = readCoordinatorMessage(new Uint8Array(data));

@@ -9,7 +9,7 @@ import { placeOf, unreadable } from "./place.ts";
 /** Files that are looked at together. */
 const LOOKED_AT_ONCE = 256;
 
-/** An input's region also holds its arguments. Smaller files stay in it, so that workers of earlier releases can run the job. */
+/** An input's region also holds its arguments. */
 const MAX_INLINE_BYTES = MAX_REGION_BYTES - 2 ** 20;
 
 /** Whether a container's standard input is stored as a file of its own. */

@@ -55,7 +55,7 @@ async function whyNoLogs(job: Job, signal: AbortSignal): Promise<string> {
   const advice = `\`conun job logs ${shortId(job.id)} -f\` waits for logs.`;
   if (waiting === total) return `No task has started yet; \`conun status\` says why. ${advice}`;
   if (waiting + running > 0) return `There are no logs yet. ${advice}`;
-  return "There are no logs. They are kept for 14 days, and workers of older releases send none.";
+  return "There are no logs. They are kept for 14 days.";
 }
 
 /** @param streamJob In a task stream: the job that the task's number refers to. */

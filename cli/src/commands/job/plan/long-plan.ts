@@ -31,11 +31,7 @@ export async function longPlan(
   const payFor = (some: bigint): bigint => spec.taskFee + (some * spec.maxStepPrice) / PRICED_STEPS;
   const perSegment = (expected * payFor(steps)) / max(1n, tasks * payFor(measured.meanSteps));
   const isRelayed = mayRelay !== false && (await conun.hasRelay(context).catch(() => false));
-  const isWanted = sampleSegments !== true && isConfirmable(spec);
-  const isRelayOld =
-    isWanted && isRelayed && !(await conun.hasRelay({ confirms: true, signal: context.signal }).catch(() => true));
-  const confirms = isWanted && !isRelayOld;
-  const why = isRelayOld ? ", because the relay is too old (update it, or pass --no-relay)" : "";
+  const confirms = sampleSegments !== true && isConfirmable(spec);
   const perHour = BigInt(Math.ceil(((confirms ? 2 : 1) * Number(perSegment) * HOUR) / seconds));
   // What the first and the last segments reserve and do not spend is refunded, and buys no time.
   const usable = budget - 2n * tasks * perSegment;
@@ -61,7 +57,7 @@ export async function longPlan(
     return pairs([
       ...head,
       ["quota", `up to ${words.estimate(budget)}; only the time used counts`],
-      ["checks", confirms ? second : `segments are not confirmed by a second machine${why}`],
+      ["checks", confirms ? second : "segments are not confirmed by a second machine"],
       ["relay", isRelayed ? "the lab's server continues the tasks while this machine is off" : relay],
       ["data", dataText(isPrivate(spec))],
     ]);
@@ -84,7 +80,7 @@ export async function longPlan(
       "segments",
       confirms
         ? "a second owner confirms each one, which is half of the cost above; --sample-segments turns this off"
-        : `not confirmed by a second owner${why}; while this machine is off, only audits check them`,
+        : "not confirmed by a second owner; while this machine is off, only audits check them",
     ],
     ["relay", relay],
     ["results", `${describeGuarantee(spec, { check })}; final up to ${duration(window)} after they arrive`],

@@ -14,9 +14,8 @@ import { isInStream, JOBS_AT_ONCE, readStream } from "../track/task-stream.ts";
 
 const SEAL_WAIT_MS = 10_000;
 
-export const NOT_STOPPED =
-  "a worker or the storage is offline or of an older release, or stopping would put a worker's stake or pay at risk";
-const NOT_STOPPED_IN_LAB = "a machine is off or of an older release, or its result is about to arrive";
+export const NOT_STOPPED = "a worker or the storage is offline, or stopping would put a worker's stake or pay at risk";
+const NOT_STOPPED_IN_LAB = "a machine is off, or its result is about to arrive";
 
 /** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. With `--now`, running tasks end too. */
 export async function cancelCommand(context: Context, id: string, { now }: { readonly now?: boolean }): Promise<void> {

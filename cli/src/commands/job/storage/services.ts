@@ -1,5 +1,4 @@
 import { FILE_REQUEST, FileService, freeMessage, type HeldStorage } from "@conun/sdk/internal/pools";
-import { storageError } from "@conun/sdk/internal/storage";
 import type { Signer } from "ethers";
 
 const largest = (values: readonly number[]): number => Math.max(0, ...values);
@@ -20,11 +19,10 @@ export class StorageServices {
 
   /** Also finds the rest of their groups. */
   async list(): Promise<HeldStorage> {
-    const lists = await this.#askEach(async (service, url) => {
-      const { holdsFiles, others } = await service.status();
+    const lists = await this.#askEach(async (service) => {
+      const { others } = await service.status();
       for (const other of others) this.#urls.add(other.url);
-      if (holdsFiles) return service.list(this.#owner);
-      throw storageError("STORAGE_DENIED", `${url} is too old to list or free files.`, undefined, "Upgrade it.");
+      return service.list(this.#owner);
     });
     const rows = lists.flatMap(({ jobs }) => jobs);
     const jobs = [...Map.groupBy(rows, ({ job }) => job)].map(([job, copies]) => ({

@@ -3,7 +3,7 @@ import {
   admitAll,
   awaitsAdmission,
   backupTimeOf,
-  directoriesFor,
+  directoryFor,
   type MemberFolder,
   reportFor,
   revocationOf,
@@ -30,7 +30,7 @@ interface Entrant {
 const REVIEW_HINT = `Name those that were revoked or removed since with --except. Replace an invitation again with \`${COMMAND} network invite NAME --replace\`. Then add --yes to confirm.`;
 
 async function readEntrants(folder: MemberFolder, signal: AbortSignal): Promise<{ all: Entrant[]; trusted: boolean }> {
-  const [{ users }, { directory }] = await Promise.all([reportFor(folder, { signal }), directoriesFor(folder, signal)]);
+  const [{ users }, directory] = await Promise.all([reportFor(folder, { signal }), directoryFor(folder, signal)]);
   const invited = users
     .filter(({ state }) => state === "active")
     .map(({ name, machines }): Entrant => {

@@ -2,7 +2,7 @@ import {
   type AccessRecord,
   accountOf,
   decide,
-  directoriesFor,
+  directoryFor,
   foldersNamed,
   type MemberFolder,
   newInvitation,
@@ -45,9 +45,7 @@ export async function recordDecision(
 ): Promise<string[]> {
   const unconfirmed = await decide(folder, entry, signal);
   if (unconfirmed.length > 0) {
-    out.note(
-      `warning: not confirmed by ${unconfirmed.join(", ")}. A stopped validator applies this when it starts; one with an older release ignores it.`,
-    );
+    out.note(`warning: not confirmed by ${unconfirmed.join(", ")}. A stopped validator applies this when it starts.`);
   }
   return unconfirmed;
 }
@@ -101,7 +99,7 @@ export async function inviteCommand(context: Context, typed: string, options: Te
     throw cliError("USAGE", "--machines needs a closed network.", { hint: `Run \`${COMMAND} network close\` first.` });
   }
   if (isForMachines && !context.dryRun) await ensurePool(context, folder);
-  const hasPool = (await directoriesFor(folder, context.signal)).directory?.pool !== undefined;
+  const hasPool = (await directoryFor(folder, context.signal))?.pool !== undefined;
   const { secret, record: entry } = newInvitation({ name, known: user, named, hasPool });
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
   await record(context, folder, entry, { name, invitation }, invitation);

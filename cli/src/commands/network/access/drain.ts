@@ -1,4 +1,4 @@
-import { directoriesFor } from "@conun/network-node/internal";
+import { directoryFor } from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -12,7 +12,7 @@ export async function drainCommand(
   options: MemberOption & { readonly undo?: boolean },
 ): Promise<void> {
   const { folder } = await administer(context, options);
-  const { directory } = await directoriesFor(folder, context.signal);
+  const directory = await directoryFor(folder, context.signal);
   const machine = directory?.machines.find(({ name }) => name === typed.normalize());
   if (machine === undefined) {
     const hint = `\`${COMMAND} status\` lists the machines. On one without a name, run \`conun-worker finish\`.`;

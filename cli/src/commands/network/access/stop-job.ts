@@ -42,7 +42,7 @@ export async function stopAsAdministrator(
   const segments = await Promise.all(runs.map(async (run) => (await run.state({ signal })).jobs.slice(1)));
   const unstopped = await tasksHeldAfterStop([...family, ...segments.flat()], signal);
   if (unstopped > 0) {
-    out.note(`warning: ${count(unstopped, "task")} did not stop: a machine is off, or runs an older release`);
+    out.note(`warning: ${count(unstopped, "task")} did not stop: a machine is off`);
   }
   out.result(
     { ok: true, jobId: job.id, user, unstopped },

@@ -1,4 +1,4 @@
-import { directoriesFor } from "@conun/network-node/internal";
+import { directoryFor } from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -12,16 +12,11 @@ export async function trustCommand(
   options: MemberOption & { readonly undo?: boolean },
 ): Promise<void> {
   const { folder, closed } = await administer(context, options);
-  const { directory, withoutTrust } = await directoriesFor(folder, context.signal);
+  const directory = await directoryFor(folder, context.signal);
   const isTrusted = options.undo !== true;
   if (isTrusted && (!closed || directory?.pool === undefined)) {
     throw cliError("USAGE", "Only a closed network with its own pool can trust its machines.", {
       hint: `Run \`${COMMAND} network ${closed ? "invite NAME --machines N" : "close"}\` first.`,
-    });
-  }
-  if (isTrusted && withoutTrust.length > 0) {
-    throw cliError("USAGE", `The release on ${withoutTrust.join(", ")} does not know this setting.`, {
-      hint: "Install this release on all validators, and restart them.",
     });
   }
   const text = `The lab's machines are ${trustText(isTrusted)}.`;

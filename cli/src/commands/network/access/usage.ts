@@ -1,4 +1,4 @@
-import { directoriesFor, findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node/internal";
+import { directoryFor, findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node/internal";
 import { formatCon } from "@conun/sdk";
 import type { UsageReport, UserUsage } from "@conun/sdk/internal";
 import { spreadsheetText, threadHoursFigure } from "@conun/sdk/internal";
@@ -25,7 +25,7 @@ async function reportOf(context: Context, { member, month }: UsageOptions): Prom
   if (member !== undefined || isAdministrator) {
     const own = await openFolder((await foldersNamed(member))[0]);
     const report = await reportFor(own, { month, signal });
-    noteLab(context, isLab((await directoriesFor(own, signal).catch(() => undefined))?.directory));
+    noteLab(context, isLab(await directoryFor(own, signal).catch(() => undefined)));
     return report;
   }
   const network = await networkOf(context);
@@ -90,7 +90,7 @@ const MARKS: readonly (readonly [RegExp, string])[] = [
     "~ Partly estimated: WebAssembly by its steps, private or expired programs by their price (a GPU as 25 threads, not as GPU-hours).",
   ],
   [/\+$/, "+ Without jobs that have a price of their own and a private or expired program."],
-  [/^-$/, "- The validator is still counting hours, or runs an older release."],
+  [/^-$/, "- The validator is still counting hours."],
 ];
 
 function usageText({ closed, users }: UsageReport, month: string | undefined, inLab: boolean): string {

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { accountOf, decide, directoriesFor, type MemberFolder } from "@conun/network-node/internal";
+import { accountOf, decide, directoryFor, type MemberFolder } from "@conun/network-node/internal";
 import { failure, hasPools, isPoolName } from "@conun/sdk";
-import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { connectAny } from "../votes/voter.ts";
@@ -11,12 +10,7 @@ const WAITING = { tries: 400, ms: 300 } as const;
 /** Gives a network its pool, unless it has one. @returns The pool's name. */
 export async function ensurePool(context: Context, folder: MemberFolder): Promise<string> {
   const { signal } = context;
-  const { directory, outdated } = await directoriesFor(folder, signal);
-  if (outdated.length > 0) {
-    throw cliError("USAGE", `The release on ${outdated.join(", ")} does not know a network's machines.`, {
-      hint: "Install this release on all validators, and restart them.",
-    });
-  }
+  const directory = await directoryFor(folder, signal);
   if (directory?.pool !== undefined) return directory.pool.name;
   await using voter = await connectAny(context, { member: folder.path });
   if (!hasPools(voter.client)) {
@@ -28,7 +22,7 @@ export async function ensurePool(context: Context, folder: MemberFolder): Promis
   const pool = isPoolName(name) ? name : "machines";
   await decide(folder, { kind: "pool", pool, manager: accountOf(folder.keys).toLowerCase() }, signal);
   for (let tries = 0; tries < WAITING.tries; tries++) {
-    if ((await directoriesFor(folder, signal)).directory?.pool !== undefined) return pool;
+    if ((await directoryFor(folder, signal))?.pool !== undefined) return pool;
     await sleep(WAITING.ms, undefined, { signal });
   }
   throw failure("NETWORK_UNREACHABLE", `"${folder.settings.name}" has not created the network's pool.`, {

@@ -1,7 +1,7 @@
 import {
   awaitsAdmission,
   decide,
-  directoriesFor,
+  directoryFor,
   isSoleValidator,
   type MemberFolder,
   newSecretPair,
@@ -70,7 +70,7 @@ export async function setUpClosed(context: Context, folder: MemberFolder, option
   const isNew = known === undefined;
   // Only the first start decides, so that repeating the command does not undo `network trust --undo`.
   if (isNew && options.trusted) await decide(folder, { kind: "trust", isTrusted: true }, context.signal);
-  const trusted = (await directoriesFor(folder, context.signal)).directory?.trusted === true;
+  const trusted = (await directoryFor(folder, context.signal))?.trusted === true;
   if (options.trusted && !trusted) {
     context.out.note(`warning: --trusted does not change an existing lab. To switch it: ${COMMAND} network trust`);
   }
@@ -85,11 +85,11 @@ export async function describeLab({ signal }: Context, folder: MemberFolder): Pr
   // The start of one among several validators must not wait for the others' answers.
   if (folder.genesis.closed !== true || !isSoleValidator(folder)) return undefined;
   // A server that cannot answer yet must keep running.
-  const answers = await Promise.all([reportFor(folder, { signal }), directoriesFor(folder, signal)]).catch(() =>
+  const answers = await Promise.all([reportFor(folder, { signal }), directoryFor(folder, signal)]).catch(() =>
     signal.throwIfAborted(),
   );
   if (!answers) return undefined;
-  const [{ users }, { directory }] = answers;
+  const [{ users }, directory] = answers;
   const administrator = users.find((user) => user.isAdministrator);
   if (!directory?.closed || directory.pool === undefined || administrator === undefined) return undefined;
   const value = { pool: directory.pool.name, trusted: directory.trusted === true, invitation: undefined };
