@@ -38,7 +38,7 @@ function plan(job: ForgedJob): JobSpec {
     measured,
   };
   const market = { terms: { ...terms, expiryFloor: BigInt(terms.expiryFloor), number: 1 }, parameters, now: 0 };
-  const chain = { ...market, resolver: RESOLVER, version: 2, owners: OWNERS } as const;
+  const chain = { ...market, resolver: RESOLVER, owners: OWNERS } as const;
   return planJob(job.isAway ? { checkedBy: "audits" } : {}, work, chain, { requester: NOBODY, salt: ZERO_HASH });
 }
 

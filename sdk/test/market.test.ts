@@ -591,7 +591,7 @@ describe("SDK on a real chain", function () {
   it("hands a claim back for free, and for the penalty where the client found a market of version 1", async () => {
     const { operator } = workers[0] as TestWorker;
     const owner = (await getOwnerOf(operator, { operator: operator.address as Address })) as Address;
-    const old = { ...operator, deployment: { ...operator.deployment, marketVersion: 1 } } as Client;
+    const old = { ...operator, deployment: { ...operator.deployment, isOutdated: true } } as Client;
     const penalties: bigint[] = [];
     for (const client of [operator, old]) {
       const job = await map({ batchSize: 5 });

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import * as fc from "fast-check";
+import { planVersion1Job } from "../../test/lib/version-1-jobs.ts";
 import {
   batchCount,
   batchOf,
@@ -59,7 +60,7 @@ const measurements = fc.option(
 describe("planning a job", () => {
   it("gives tasks with an allowance the step limit of longer ones", () => {
     const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount: 100 };
-    for (const chain of [CHAIN, { ...CHAIN, version: 2, resolver: `0x${"1".repeat(40)}` }]) {
+    for (const chain of [CHAIN, { ...CHAIN, resolver: `0x${"1".repeat(40)}` }]) {
       const limitOf = (steps, allowance) => {
         const measured = { tasks: 8, maxSteps: steps, meanSteps: steps, seconds: 0.1, cut: false, allowance };
         return planJob({}, { ...work, measured }, chain, IDENTITY).limits.steps;
@@ -129,10 +130,10 @@ describe("planning a job", () => {
           const options = { replicas, retries, resolver: wanted, limits: { steps } };
           const fits = steps === undefined || steps + 1024n < 1n << 40n;
           if (!fits) {
-            expect(() => planJob(options, work, chain, IDENTITY)).to.throw(ConunError, "limits.steps");
+            expect(() => planVersion1Job(options, work, chain, IDENTITY)).to.throw(ConunError, "limits.steps");
             return;
           }
-          const spec = planJob(options, work, chain, IDENTITY);
+          const spec = planVersion1Job(options, work, chain, IDENTITY);
           expect(spec.resolver).to.equal(resolver);
           // SpecRules.sol
           expect(toUnits(spec.bond) % 2n).to.equal(0n);
@@ -167,7 +168,7 @@ describe("planning a job", () => {
       manifestDigest: ZERO_HASH,
       measured: undefined,
     };
-    const plan = (options: EstimateOptions) => planJob(options, work, { ...CHAIN, resolver }, IDENTITY);
+    const plan = (options: EstimateOptions) => planVersion1Job(options, work, { ...CHAIN, resolver }, IDENTITY);
     const limits = { steps: 20_000_000n };
     const given = plan({ limits, batchSize: 3, auditRate: 0.25, bond: con("7"), timeouts: { verify: 99 } });
     expect(given).to.deep.include({ resolver, auditRate: 250_000, bond: con("7"), challengeWindow: 99, batchSize: 3 });
@@ -192,7 +193,7 @@ describe("planning a job", () => {
       const measured = { tasks: Math.min(8, taskCount), maxSteps, meanSteps: maxSteps, seconds: 0.1, cut: false };
       const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
       const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver };
-      const { limits, batchSize, challengeWindow } = planJob({}, work, chain, IDENTITY);
+      const { limits, batchSize, challengeWindow } = planVersion1Job({}, work, chain, IDENTITY);
       return { steps: limits.steps, batchSize, challengeWindow };
     };
     // All were measured: a task takes what it took, and that once more on a slow machine is 7 s.
@@ -209,7 +210,7 @@ describe("planning a job", () => {
     const planned = (taskCount: number, steps: bigint, workers?: number, options: EstimateOptions = {}) => {
       const measured = { tasks: Math.min(9, taskCount), maxSteps: steps, meanSteps: steps, seconds: 1, cut: false };
       const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
-      return { spec: planJob(options, work, { ...CHAIN, resolver, workers }, IDENTITY), measured };
+      return { spec: planVersion1Job(options, work, { ...CHAIN, resolver, workers }, IDENTITY), measured };
     };
 
     it("puts many small tasks into few batches, and has enough of them for all workers", () => {
@@ -234,7 +235,7 @@ describe("planning a job", () => {
         const quote = { stepPrice: DEFAULT_PRICES.stepPrice, source: "reference", gas } as const;
         return planJob({}, work, { ...chain, quote }, IDENTITY);
       };
-      expect([at(0n).batchSize, at(5_000_000n).batchSize]).to.deep.equal([5, 334]);
+      expect([at(0n).batchSize, at(5_000_000n).batchSize]).to.deep.equal([5, 2_000]);
       expect(at(5_000_000n).challengeWindow).to.be.below(336 * 3_600);
     });
 
@@ -262,7 +263,7 @@ describe("planning a job", () => {
     });
   });
 
-  describe("on a version 2 market", () => {
+  describe("with a specification of version 2", () => {
     const resolver = `0x${"ab".repeat(20)}` as const;
     const SPEED = 3e9;
     /** A job of tasks of so many seconds on a private network, of which nine were measured. */
@@ -271,8 +272,8 @@ describe("planning a job", () => {
       const steps = BigInt(Math.round(seconds * speed));
       const measured = { tasks: 9, maxSteps: steps, meanSteps: steps, seconds, cut: false, ...more };
       const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
-      const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver, version, funds };
-      const spec = planJob(options, work, chain, IDENTITY);
+      const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver, funds };
+      const spec = (version === 2 ? planJob : planVersion1Job)(options, work, chain, IDENTITY);
       const window = windowSeconds(spec, steps * BigInt(spec.batchSize));
       return {
         ...spec,
@@ -319,7 +320,7 @@ describe("planning a job", () => {
 
     it("keeps version 1 for quorum jobs and research projects", () => {
       for (const options of [{ resolver: "votes" }, { project: `0x${"01".repeat(32)}` }] as const) {
-        expect(planned(128, 20, options).spec).to.deep.equal(planned(128, 20, options, { version: 1 }).spec);
+        expect(planned(128, 20, options).version).to.equal(1);
       }
     });
 
@@ -369,7 +370,7 @@ describe("planning a job", () => {
       expect(none.cost.suggestedBudget).to.equal(suggestedBudget);
     });
 
-    it("leaves a minute to challenge even the shortest task, on both versions of the market", () => {
+    it("leaves a minute to challenge even the shortest task, in both versions", () => {
       for (const version of [1, 2]) expect(planned(8, 1e-5, {}, { version }).window).to.be.within(60, 61);
     });
 

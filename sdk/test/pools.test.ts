@@ -119,7 +119,7 @@ describe("worker pools", function () {
   });
 
   it("are refused on a market of version 1", async () => {
-    const old: Client = { ...manager, deployment: { ...manager.deployment, marketVersion: 1 } };
+    const old: Client = { ...manager, deployment: { ...manager.deployment, isOutdated: true } };
     for (const call of [listPools(old), findPool(old, { pool: 1 }), createPool(old, { name: "new" })].map(codeOf)) {
       expect(await call).to.equal("POOLS_UNSUPPORTED");
     }

@@ -23,7 +23,6 @@ function viewOf(network: keyof typeof parametersOf, gas: GasTariff): ChainView {
     parameters: chainParameters,
     now: 1_800_000_000,
     resolver: `0x${"ab".repeat(20)}`,
-    version: 2,
     quote: { stepPrice: REFERENCE_PRICE, source: "reference", gas },
   };
 }

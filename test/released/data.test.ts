@@ -1,11 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Client,
-  con,
   getAccount,
-  getBatch,
   getJobSpec,
   getJobState,
   type Hex,
@@ -32,6 +29,8 @@ const PRIMES: Readonly<Record<keyof Facts["jobs"], readonly number[]>> = {
   committed: [430, 550],
   claimed: [2_433_654],
 };
+/** The releases whose markets take no new work. */
+const OUTDATED = ["25cce15", "c4cdf50f"];
 /** CON that the owner staked, in the registry's units. */
 const STAKED = 1_000_000_000n;
 /** More than the challenger's time to move, with the contracts of every release. */
@@ -161,30 +160,17 @@ for (const fixture of fixturesWith<Facts>("work")) {
       expect((await getAccount(client, { owner: facts.owner })).stake).to.equal(STAKED);
     });
 
-    // Later contracts reopen a batch with too few votes instead.
-    if (fixture.commit !== "25cce15") return;
+    if (!OUTDATED.includes(fixture.commit)) return;
 
-    it("takes another job, by votes, to which too few come: who committed is heard, paid a share, and loses nothing", async () => {
-      const program = join(recorded.folder, "requester", "primes.wasm");
-      const votes = { resolver: "votes", replicas: 2, retries: 1, batchSize: 1, budget: con("10") } as const;
-      // By their numbers each of three batches has another slot that the worker looks at first.
-      const job = await conun.map(program, ["10", "100", "1000"], votes);
-      const committed = await until(
-        "every batch has a slot for the worker",
-        async () => {
-          await sleep(client.pollingMs);
-          const batches = [...(await job.state()).batches.values()];
-          return batches.filter((one) => one.committed > 0).length === 3 ? batches : undefined;
-        },
-        { seconds: 120, context: () => recorded.logs },
-      );
-      for (const { batch, slots } of committed) {
-        expect(slots).to.equal((await getBatch(client, { jobId: job.id, batch })).slots);
-      }
-      await chain.request("evm_increaseTime", 31);
-      await seen(job.id, "ResultRevealed");
-      await seen(job.id, "BatchRefunded");
-      expectNoLoss(await job.state());
+    it("refuses a new job before anything is uploaded or paid, and names the upgrade", async () => {
+      const blocks = async (): Promise<number> => (await (await fetch(`${facts.storage}/v0/status`)).json()).blocks;
+      const before = [await blocks(), await conun.balance()];
+      const map = ["job", "map", "primes.wasm", "--lines", "committed.txt", "--out", "new", "--budget", "100", "--yes"];
+      const { code, log } = await recorded.run("conun", map, "requester");
+      expect(code, log).to.equal(2);
+      expect(log).to.include("MARKET_OUTDATED").and.include("conun network upgrade");
+      expect([await blocks(), await conun.balance()]).to.deep.equal(before);
+      expect(recorded.logs).to.include("the worker takes no new work");
     });
   });
 }

@@ -44,7 +44,6 @@ describeWithEngines("conun network upgrade, on the network that c4cdf50f created
     const job = await conun.map(mixer, [mixerInput(1000, value)], { budget: con("5"), auditRate: 0 });
     expect(await outputsOf(job)).to.deep.equal([mixed(1000, value)]);
     expect((await job.settle()).spent > 0n).to.equal(true);
-    return job.id;
   };
 
   const setUp = async () => {
@@ -76,7 +75,8 @@ describeWithEngines("conun network upgrade, on the network that c4cdf50f created
     await setUp();
     {
       await using conun = await connect();
-      before = { job: await runJob(conun, 1), staked: await conun.balance(old.registry) };
+      expect(await runJob(conun, 1).catch(({ code }) => code)).to.equal("MARKET_OUTDATED");
+      before = { staked: await conun.balance(old.registry) };
       await conun.deposit(con("3"));
       before.shared = await conun.balance(old.members);
     }
@@ -109,7 +109,6 @@ describeWithEngines("conun network upgrade, on the network that c4cdf50f created
     const { deployment } = conun.client;
     expect(deployment.market).to.equal(first.upgrades.deployment.market).and.not.equal(old.market);
     await runJob(conun, 2);
-    expect(await outputsOf(await conun.attach(before.job))).to.deep.equal([mixed(1000, 1)]);
     expect(await (await conun.earlier())[0].prepaid()).to.equal(con("3"));
     expect(await conun.balance(old.registry)).to.equal(before.staked);
     expect(await conun.balance(old.members)).to.equal(before.shared);

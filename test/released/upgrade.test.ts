@@ -1,4 +1,4 @@
-// One story, in order, on the contracts that c4cdf50f deployed.
+// One story, in order, on the chain that c4cdf50f recorded. Its own market takes no work, so that is upgraded first.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
@@ -34,19 +34,19 @@ import { loadConfig } from "../../worker-node/src/config/load.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { fixtureOf, resumeChain } from "./lib/fixtures.ts";
+import { upgraded } from "./lib/upgraded.ts";
 
 const STAKE = con("100");
 const { path, facts } = fixtureOf("c4cdf50f", "payments");
 
-describe("an upgrade of the market that c4cdf50f deployed", function () {
+describe("an upgrade of a market with open jobs", function () {
   this.timeout(240_000);
   this.bail(true);
-  const old = facts.deployment;
   const stack = new AsyncDisposableStack();
   const { signal } = new AbortController();
   const [owner, operator, defender] = [7, 8, 9].map((index) => developmentSigner(index));
   const jobs = {};
-  let [chain, provider, governor, storage, folder, worker, upgrade, current] = [];
+  let [old, chain, provider, governor, storage, folder, worker, upgrade, current] = [];
 
   const connect = (deployment) =>
     Conun.connect({ rpc: chain.url, deployment, storage: storage.url, signer: developmentSigner(0) });
@@ -87,6 +87,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     chain = stack.adopt(await resumeChain(join(path, "payments-chain.br"), facts.time), (one) => one.stop());
     // The search for a job's key reads the state of recent blocks, which the recording lacks.
     await chain.request("anvil_mine", 70);
+    old = await upgraded(chain.url, facts.deployment);
     provider = new JsonRpcProvider(chain.url, undefined, {
       staticNetwork: true,
       cacheTimeout: -1,
@@ -113,7 +114,6 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
   it("starts from a market on which today's client and worker finish a job", async () => {
     await using conun = await connect(old);
     const job = await post(conun, 1, { key: "before" });
-    expect(job.spec.version).to.equal(1);
     expect(await outputsOf(job)).to.deep.equal([mixed(1000, 1)]);
     expect((await job.settle()).spent > 0n).to.equal(true);
     jobs.finished = job.id;
@@ -137,7 +137,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     upgrade = await deployUpgrade(governor, old, { sent, pollingMs: 20 });
     expect(upgrade.creations.slice(0, 3)).to.deep.equal(sent);
     expect(await upgradeFault(provider, old, upgrade)).to.equal(undefined);
-    expect(await isUpToDate(provider, old)).to.equal(false);
+    expect(await isUpToDate(provider, facts.deployment)).to.equal(false);
     expect(await isUpToDate(provider, withUpgrades(old, [upgrade]))).to.equal(true);
   });
 
@@ -190,14 +190,14 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
       token: old.token,
       registry: old.registry,
     });
-    expect(current.previous.map(({ market }) => market)).to.deep.equal([old.market]);
+    expect(current.previous.map(({ market }) => market)).to.deep.equal([facts.deployment.market, old.market]);
     const councilOf = ({ research }) => new Contract(research, artifactOf("ResearchFund").abi, provider).councilUntil();
     expect(await councilOf(current)).to.equal(await councilOf(old));
   });
 
   it("keeps the worker and its defender in the old market until it has settled, and keeps the whole stake", async () => {
     await using conun = await connect(current);
-    const [earlier] = await conun.earlier();
+    const [, earlier] = await conun.earlier();
     const { spec } = await conun.attach(jobs.open);
     expect(await move()).to.equal(toUnits(spec.bond));
     await startWorker(current, { accept: { resolvers: [old.disputeGame, current.disputeGame] } });
@@ -267,7 +267,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     expect(contents.map(readMixed)).to.deep.equal([mixed(1000, 1)]);
 
     const before = await conun.balance();
-    const unclaimed = await post((await conun.earlier())[0], 4);
+    const unclaimed = await post((await conun.earlier())[1], 4);
     await typed("job", "cancel", unclaimed.id);
     const withdrawal = /conun (prepaid withdraw .*)/.exec(await typed("prepaid", "show"))[1];
     await typed(...withdrawal.split(" "));

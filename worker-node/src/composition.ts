@@ -385,6 +385,7 @@ export function compose({
     isStopping,
   });
   if (!works) producer.drain();
+  if (client.deployment.isOutdated) producer.takeNothingNew();
 
   const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });
   const clocks = new BatchClocks(shared);

@@ -20,6 +20,7 @@ import { Monitor } from "./monitor/monitor.ts";
 import { leftOpen } from "./services/status/left-open.ts";
 import { SAFE_TO_SWITCH_OFF } from "./services/status/switch-off.ts";
 import type { WorkerStatus } from "./services/status/worker-status.ts";
+import { OUTDATED_MARKET } from "./services/upgrade-watch.ts";
 import { knownSpeed } from "./simulate/speed.ts";
 import { lockOperator } from "./store/lock.ts";
 import { Notes } from "./store/notes.ts";
@@ -145,6 +146,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const { owner } = account.state;
     const facts = { operator, owner, chainId: client.chainId, cores: config.work.cores, isolation: pool.isolation };
     log.info(facts, works ? "worker runs" : "watcher runs");
+    if (works && client.deployment.isOutdated) log.warn({ hint: OUTDATED_MARKET.todo }, OUTDATED_MARKET.what);
   };
 
   const stopParts = async (stopped: Parts) => {

@@ -27,14 +27,9 @@ export async function restingFor(
   id: bigint,
   signal?: AbortSignal,
 ): Promise<Leaving | undefined> {
-  const { fromUnits, readContract, sameAddress, ConunError } = await import("@conun/sdk");
-  const resting = await readContract(client, "registry", "quarantined", { quarantineId: id }, { signal }).catch(
-    (error: unknown) => {
-      // Earlier deployments do not tell.
-      if (!(error instanceof ConunError) || error.code === "CHAIN_UNAVAILABLE") throw error;
-    },
-  );
-  if (!resting || resting.releaseAt === 0 || !sameAddress(resting.beneficiary, owner)) return undefined;
+  const { fromUnits, readContract, sameAddress } = await import("@conun/sdk");
+  const resting = await readContract(client, "registry", "quarantined", { quarantineId: id }, { signal });
+  if (resting.releaseAt === 0 || !sameAddress(resting.beneficiary, owner)) return undefined;
   return { id, amount: fromUnits(resting.reward), readyAt: resting.releaseAt };
 }
 

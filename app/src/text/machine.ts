@@ -100,6 +100,7 @@ const OBSTACLES = {
   "no-prices": "CON과 코인의 가격을 몰라서 손해인지 가릴 수 없습니다. 설정의 watch.coins_per_con에 적어 주세요.",
   unopened: "이미 약속한 결과의 기록이 이 컴퓨터에 없습니다. 작업 기록(worker.db)을 옮겼다면 바로 되돌려 놓으세요.",
   "new-market": "네트워크에 새 시장이 생겼습니다. 소유자가 conun-worker stake move로 보증금을 옮겨야 합니다.",
+  "outdated-market": "시장이 오래되어 새 작업을 받지 않습니다. 검증자가 conun network upgrade를 실행해야 합니다.",
   "no-coins": "수수료로 낼 코인이 모자랍니다. 작업자 주소로 조금 보내세요.",
 };
 

@@ -24,7 +24,7 @@ interface KeeperParts {
 async function reconcile({ access, connect }: KeeperParts, name: string): Promise<boolean> {
   const { pool, machines, formerMachines } = await directoryOf(access);
   // The validator's one transaction queue, on the current market. A network gets a pool only if its market can have one.
-  const client: Client = { ...(await connect()), deployment: { ...access.deployment, marketVersion: 2 } };
+  const client: Client = { ...(await connect()), deployment: access.deployment };
   if (pool === undefined) {
     await createPool(client, { name });
     return false;

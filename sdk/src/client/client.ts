@@ -31,19 +31,13 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly vaults?: Readonly<Partial<Record<string, Address>>> | undefined;
   /** The markets that upgrades have replaced, oldest first. */
   readonly previous?: readonly MarketContracts[];
-  /** Whether the market asks for votes one after the other, as those without prepaid balances do; a client finds it out. */
-  readonly asksInTurn?: boolean | undefined;
-  /** Whether claims of several slots fail together where one of them is taken, as on markets without `claimFree`; a client finds it out. */
-  readonly claimsWhole?: boolean | undefined;
   /**
-   * Whether the market is one without `beginAuditLottery`: it disables a resolver at once, needs no new seed for an audit beside
-   * an empty slot, and lets prices rise while claims are stopped; a client finds it out.
+   * Whether the market was deployed before version 2 of the contracts. It takes no new jobs or claims, but its jobs can be read,
+   * settled and refunded, and its balances withdrawn. A client finds it out.
    */
-  readonly voidsAtOnce?: boolean | undefined;
-  /** Whether jobs may name a keeper, and are paid on delivery then; a client finds it out. */
-  readonly knowsKeepers?: boolean | undefined;
-  /** The highest version of a job's specification that the market accepts; a client finds it out. */
-  readonly marketVersion?: 1 | 2 | undefined;
+  readonly isOutdated?: boolean | undefined;
+  /** Whether the jobs of an outdated market ask for votes one after the other; a client finds it out. */
+  readonly asksInTurn?: boolean | undefined;
 }
 
 /** How to connect. */

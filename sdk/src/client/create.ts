@@ -95,10 +95,6 @@ export async function checkedDeployment(
   }
   // What a contract offers stands in its code.
   const offers = (name: string) => code.includes(compiled("market").codec.getFunction(name)?.selector.slice(2) ?? "");
-  const [asksInTurn, claimsWhole] = [!offers("postPrepaid"), !offers("claimFree")];
-  const voidsAtOnce = !offers("beginAuditLottery");
-  const knowsKeepers = code.includes(compiled("market").codec.getEvent("PayWithheld")?.topicHash.slice(2) ?? "");
-  const marketVersion = offers("version") ? 2 : 1;
   const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
     const at = deployment[name];
     return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];
@@ -106,11 +102,8 @@ export async function checkedDeployment(
   return {
     ...deployment,
     ...Object.fromEntries(contracts),
-    asksInTurn,
-    claimsWhole,
-    voidsAtOnce,
-    knowsKeepers,
-    marketVersion,
+    isOutdated: !offers("version"),
+    asksInTurn: !offers("postPrepaid"),
   };
 }
 

@@ -8,6 +8,7 @@ import type { TxLogs, TxOptions, TxReceipt } from "../transactions/record.ts";
 import { contractAddress } from "./address.ts";
 import type { Client } from "./client.ts";
 import { decodeEvent } from "./events/decode.ts";
+import { requireCurrentMarket } from "./outdated.ts";
 import { type ContractArguments, encodeCall, type FunctionName } from "./read.ts";
 
 /** What a write gives: the confirmed transaction and the events of the called contract in it. */
@@ -16,6 +17,9 @@ export interface Written<C extends ContractName> {
   readonly events: readonly ContractEvent<C>[];
 }
 
+/** The market's functions that post jobs or claim batches. */
+const NEW_WORK = /^(post|claim)/;
+
 /** What every write takes beside its own parameters. */
 export type WriteOptions = TxOptions;
 
@@ -23,7 +27,7 @@ export type WriteOptions = TxOptions;
  * Calls a function of one of CONUN's contracts in a transaction and waits until it is confirmed.
  *
  * @param value Wei of the chain's own coin that go with it; none if left out.
- * @throws ConunError `SIGNER_MISSING`, `ARGUMENT_INVALID`, and what {@link TransactionManager.send} throws.
+ * @throws ConunError `SIGNER_MISSING`, `ARGUMENT_INVALID`, `MARKET_OUTDATED`, and what {@link TransactionManager.send} throws.
  */
 export async function writeContract<C extends ContractName, F extends FunctionName<C> | (string & {}) = string>(
   client: Client,
@@ -34,6 +38,7 @@ export async function writeContract<C extends ContractName, F extends FunctionNa
   value?: bigint,
 ): Promise<Written<C>> {
   signing(client);
+  if (kindOf(contract) === "market" && NEW_WORK.test(name)) requireCurrentMarket(client);
   return sendCall(client, contract, { kind: name, data: encodeCall(kindOf(contract), name, args) }, options, value);
 }
 

@@ -34,6 +34,10 @@ export const sdkErrors = {
       "The chain that answered is not the one of the deployment, or has no contract at the market's address.",
       "Check that RPC addresses and deployment belong to the same chain.",
     ],
+    MARKET_OUTDATED: [
+      "The market is too old for new jobs and claims. Its jobs can still be read, settled and refunded.",
+      "Ask the network's validators to run `conun network upgrade` when its open jobs have ended, or use another network.",
+    ],
     MACHINE_UNKNOWN: [
       "The deployment has no one-step verifier.",
       "Use a network whose deployment has one, or give a deployment file with its address as `machine`.",

@@ -3,7 +3,6 @@ import { contractAddress } from "../client/address.ts";
 import type { Client } from "../client/client.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
-import { hasPools } from "../pools/contract.ts";
 import { address, jobId } from "../protocol/primitives.ts";
 import { type Place, startOf } from "./blocks.ts";
 import { readDisputes } from "./chain/disputes.ts";
@@ -40,7 +39,7 @@ const TOO_LATE = 1e11;
 export async function jobs(client: Client, question: JobsQuestion): Promise<PastJobs & Provenance> {
   if (question.requester !== undefined) address(question.requester, "requester");
   return answer(client, question, {
-    subgraph: (view) => askJobs(view, question, hasPools(client)),
+    subgraph: (view) => askJobs(view, question),
     chain: () => readJobs(client, question),
   });
 }
@@ -59,7 +58,7 @@ export async function earnings(client: Client, question: EarningsQuestion): Prom
   }
   const earner: Earner = { owner, operator, from };
   return answer(client, question, {
-    subgraph: (view) => askEarnings(view, earner, client.deployment.knowsKeepers),
+    subgraph: (view) => askEarnings(view, earner),
     chain: () => readEarnings(client, earner, question),
   });
 }
@@ -79,7 +78,7 @@ export async function prices(client: Client, question: PricesQuestion): Promise<
 
 /** What jobs since a time have paid, for a median. Throws `SUBGRAPH_UNUSABLE`, `CHAIN_UNAVAILABLE`. */
 export async function deals(client: Client, since: number, signal: AbortSignal | undefined): Promise<Deal[]> {
-  return askDeals(await openSubgraph(client, { signal }), since, hasPools(client));
+  return askDeals(await openSubgraph(client, { signal }), since);
 }
 
 /** See `History.disputes`. */

@@ -4,7 +4,7 @@ import { failure } from "../errors/failure.ts";
 import type { Address } from "../protocol/primitives.ts";
 
 /** Whether the client's market has worker pools. Markets of version 1 do not. */
-export const hasPools = ({ deployment }: Pick<Client, "deployment">): boolean => (deployment.marketVersion ?? 1) >= 2;
+export const hasPools = ({ deployment }: Pick<Client, "deployment">): boolean => !deployment.isOutdated;
 
 const addresses = new WeakMap<ClientDeployment, Address>();
 

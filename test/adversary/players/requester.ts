@@ -4,7 +4,7 @@ import { decodeExtension, encodeExtension } from "../../../sdk/src/protocol/exte
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
 import { estimateCost } from "../../../sdk/src/requester/plan/cost.ts";
-import { planJob } from "../../../sdk/src/requester/plan/plan.ts";
+import { planVersion1Job } from "../../lib/version-1-jobs.ts";
 import { KEEPER, REQUESTER, wordOf } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
 import { DAY, HOUR, STEP_PRICE, YEAR } from "../world/prices.ts";
@@ -17,7 +17,7 @@ import { demandOf } from "./demands.ts";
 export const KINDS = ["proofs", "votes", "project", "sponsored", "backups", "pool"] as const;
 export type Kind = (typeof KINDS)[number];
 
-type Options = Parameters<typeof planJob>[0];
+type Options = Parameters<typeof planVersion1Job>[0];
 
 const EXECUTE_SECONDS = 1_800;
 /** Seconds before a decision is due at which a job is posted: its results are in their window then. */
@@ -46,7 +46,7 @@ export function plannedJob(cast: Cast, requester: Address, kind: Kind, asked: Pa
   const work = { programId: PROGRAMS.useful, tasksRoot: TASKS_ROOT, taskCount: TASKS, manifestDigest: TASKS_ROOT };
   const resolver = kind === "votes" ? undefined : scene.contracts.address("disputeGame");
   const chain = { terms: stage.terms, parameters: stage.parameters, now: scene.now, resolver };
-  const spec = planJob(options, { ...work, measured: undefined }, chain, { requester, salt: ZERO_HASH });
+  const spec = planVersion1Job(options, { ...work, measured: undefined }, chain, { requester, salt: ZERO_HASH });
   const terms = (scene.events.get("TermsSet")?.at(-1)?.fields.terms as number | undefined) ?? spec.terms;
   const extension = scene.has("market.deliver") ? wordOf(KEEPER) : spec.extension;
   const planned = { ...spec, terms, extension, budget: kind === "sponsored" ? 0n : budgetOf(cast, spec) };

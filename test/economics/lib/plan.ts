@@ -1,6 +1,6 @@
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import type { Address, Hex } from "../../../sdk/src/protocol/primitives.ts";
-import { planJob } from "../../../sdk/src/requester/plan/plan.ts";
+import { planVersion1Job } from "../../lib/version-1-jobs.ts";
 import { CON, type Stage } from "./stage.ts";
 
 const SALT: Hex = `0x${"5a".repeat(32)}`;
@@ -22,7 +22,7 @@ export interface JobChanges {
   readonly tasks?: number;
 }
 
-/** The job as the requester's software plans it by what was measured, judged by proofs if nothing else is said. */
+/** The job as the requester's software plans it in version 1 by what was measured, judged by proofs if nothing else is said. */
 export async function plan(
   stage: Stage,
   changes: JobChanges,
@@ -33,7 +33,7 @@ export async function plan(
   const { batches = 1, tasks = stage.assumptions.tasks, taskFee, byVotes = false, ...rest } = changes;
   const resolver = stage.game.address as Address;
   const price = { stepPrice, taskFee: taskFee ?? stage.assumptions.taskFee };
-  return planJob(
+  return planVersion1Job(
     { budget: BUDGET, batchSize: tasks, price, resolver: byVotes ? "votes" : resolver, ...rest },
     {
       ...work,

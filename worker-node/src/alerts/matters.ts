@@ -25,7 +25,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   for (const { code, what, todo } of obstaclesIn(status, minGas)) {
     if (code === "no-coins") {
       found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator can pay for gas again.", patienceMs: 0 });
-    } else if (code === "new-market") {
+    } else if (code === "new-market" || code === "outdated-market") {
       found.push({ key: "market", text: `${what} ${todo}`, over: "The worker serves the new market.", patienceMs: 0 });
     } else if (code === "wrong") {
       found.push({ key: "fault", text: `${what} ${todo}`, over: "This machine is computing again.", patienceMs: 0 });

@@ -152,11 +152,10 @@ export class Account {
     return remembered(this.#parameters, "", () => getChainParameters(this.#client, {}));
   }
 
-  /** The guardian's stop, in which prices rest; undefined where there was none, or they do not. */
+  /** The guardian's stop, in which prices rest; undefined where there was none. */
   stop(): Promise<Stop | undefined> {
     return remembered(this.#stops, "", async () => {
       const client = this.#client;
-      if (client.deployment.voidsAtOnce) return undefined;
       const until = Number(await readContract(client, "market", "claimsStoppedUntil", []));
       if (until === 0) return undefined;
       return { from: Number(await readContract(client, "market", "claimsStoppedAt", [])), until };

@@ -129,7 +129,7 @@ export class Audits {
     const until = Math.min(recheckAt, auditEnd(batch, times, parameters));
     const { may, atAge } = await getDrawn(client, { spec, batch: batch.batch, slot: batch.slots, owner, signal });
     if (may) return { from: 0, until };
-    if (batch.committed !== batch.slots && !client.deployment.voidsAtOnce) {
+    if (batch.committed !== batch.slots) {
       // The log does not say when its lottery was begun. That lasts minutes, and few batches have one: each block is asked.
       if (batch.seed.isNew) return { from: NEVER, until: now + 1 };
       const end = Math.min(auditEnd(batch, times, parameters), lotteryEnd(fillEnd(batch, times, parameters)));

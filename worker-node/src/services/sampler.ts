@@ -55,7 +55,7 @@ export class Sampler extends Component<SamplerParts> implements Service {
   see(events: readonly MarketEvent[]): void {
     const { batchReader, client, config, log, market, works } = this.parts;
     // Whoever checks or defends the results of others has to see them all.
-    if (!works || config.watch.enabled || config.defend.for.length > 0 || client.deployment.marketVersion !== 2) return;
+    if (!works || config.watch.enabled || config.defend.for.length > 0 || client.deployment.isOutdated) return;
     for (const event of events) {
       const job = event.name === "ResultCommitted" ? market.job(event.jobId) : undefined;
       if (job !== undefined) this.#samples.get(job)?.expectAudits();

@@ -16,6 +16,11 @@ const LOOK_MS = { upgrade: 30_000, open: 2_000 } as const;
 
 export const MOVE_STAKE = "The owner moves its stake with: conun-worker stake move";
 
+export const OUTDATED_MARKET = {
+  what: "The market is outdated, so the worker takes no new work. It still finishes and defends what it has claimed.",
+  todo: "Ask the network's validators to run: conun network upgrade",
+} as const;
+
 export interface UpgradeOptions {
   /** The network's deployment now. It is asked about twice a minute. */
   readonly latest: (signal: AbortSignal) => Promise<ClientDeployment>;

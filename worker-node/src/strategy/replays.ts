@@ -4,8 +4,8 @@ import { ROUND_PARTS, SLOWEST_STEPS } from "@conun/sdk/protocol";
 export interface DefenceTime {
   /** What each clock of a game has at least. */
   readonly floor: number;
-  /** What all games against one owner add to it at most; undefined where only those about the same result add to it. */
-  readonly longestQueue: number | undefined;
+  /** What all games against one owner add to it at most. */
+  readonly longestQueue: number;
 }
 
 /** Results of one job that a worker has to defend, or will have to. */
@@ -14,7 +14,6 @@ export interface Exposure {
   /** Of each result: a game can be begun about every one. */
   readonly tasks: number;
   readonly taskSteps: number;
-  readonly stepLimit: number;
   /** Seconds of a core that a task takes; undefined where none was timed. */
   readonly taskSeconds: number | undefined;
   readonly time: DefenceTime;
@@ -36,8 +35,6 @@ const SLOWDOWN = 7.5;
 const FASTEST_REPLAY = 1e9;
 /** Where more games run than snapshots can be kept for, each move of a defender begins with the task's first step. */
 const REPLAYS_A_GAME = ROUND_PARTS.length + 1;
-/** Games about one result that add to a clock, where those about others do not. */
-const COUNTED_GAMES = 1_000;
 /** Of a clock's floor; the rest is for transactions. */
 const FLOOR_SHARE = 0.5;
 /** A clock of fewer seconds is for trying things out: no chain that carries value includes a move in it for certain. */
@@ -57,11 +54,6 @@ export function replaysOf({ results, tasks, taskSteps, taskSeconds = Number.POSI
   return results * tasks * Math.min(REPLAYS_A_GAME * replay, taskSteps / SLOWEST);
 }
 
-/** Seconds that the last of all games about these tasks has beyond the floor. */
-function addedBy({ tasks, stepLimit, time }: Exposure): number {
-  return time.longestQueue ?? (Math.min(tasks, COUNTED_GAMES) * stepLimit) / SLOWEST;
-}
-
 /**
  * Whether so many cores could answer games about all tasks of these results, begun at once; undefined if so. The games of a
  * job become due evenly, from the floor on: so it is enough to look at the moments at which those of one are all due.
@@ -75,7 +67,7 @@ export function shortfallOf(exposures: readonly Exposure[], cores: number): Shor
   const hashing = earnest.reduce((sum, { results, bytes = 0 }) => sum + (results * bytes) / HASHED, 0);
   const loads = earnest.map((one) => ({
     from: FLOOR_SHARE * one.time.floor,
-    span: addedBy(one),
+    span: one.time.longestQueue,
     seconds: replaysOf(one) / cores,
   }));
   const dueBy = (moment: number): number =>

@@ -33,7 +33,7 @@ function loadOf(
         material: { program },
       }),
     },
-    timeOf: () => ({ floor: 9_000, longestQueue: undefined }),
+    timeOf: () => ({ floor: 9_000, longestQueue: 1_500 }),
   } as never);
   return { load, drafts, refusals };
 }

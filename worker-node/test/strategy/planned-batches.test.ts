@@ -24,7 +24,7 @@ const sizeOn = (chain, options = {}, measured = tasksOf(10), tasks = 100_000) =>
 
 function canDefend(spec: JobSpec, { meanSteps, seconds }, results: number, cores: number): boolean {
   const time = { floor: 46_800, longestQueue: LONGEST_QUEUE };
-  const task = { taskSteps: Number(meanSteps), stepLimit: Number(spec.limits.steps), taskSeconds: seconds };
+  const task = { taskSteps: Number(meanSteps), taskSeconds: seconds };
   return shortfallOf([{ ...task, results, tasks: spec.batchSize, time }], cores) === undefined;
 }
 

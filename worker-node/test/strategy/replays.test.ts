@@ -3,12 +3,12 @@ import { type Exposure, replaysOf, shortfallOf } from "../../src/strategy/replay
 
 const HOUR = 3_600;
 const DAY = 24 * HOUR;
-const BY_RESULT = { floor: 13 * HOUR, longestQueue: undefined };
+const SHORT_QUEUE = { floor: 13 * HOUR, longestQueue: 1_500 };
 const BY_OWNER = { floor: 13 * HOUR, longestQueue: 30 * DAY };
 
 /** Results of one task of ten seconds, at 3 * 10^9 steps a second: a game about it takes ten minutes at worst. */
 function open(results: number, changes: Partial<Exposure> = {}): Exposure {
-  return { results, tasks: 1, taskSteps: 3e10, stepLimit: 3e10, taskSeconds: 10, time: BY_RESULT, ...changes };
+  return { results, tasks: 1, taskSteps: 3e10, taskSeconds: 10, time: SHORT_QUEUE, ...changes };
 }
 
 /** The most results that are taken. */
@@ -28,16 +28,14 @@ describe("what a worker can defend", () => {
     expect(replaysOf(open(1, { taskSteps: 5.6e10, taskSeconds: 1 }))).to.equal(8 * 56);
   });
 
-  it("where clocks grow with the games about one result, is what all cores replay in the time for one", () => {
+  it("is what all cores replay in half the floor and the longest queue", () => {
     expect([most(1), most(16)]).to.deep.equal([41, 664]);
     expect(shortfallOf([open(42)], 1)).to.deep.equal({ needed: 42 * 600, given: 6.5 * HOUR + 1_500 });
   });
 
   it("counts a game about every task of a result, and the results of all jobs", () => {
-    expect(most(1, { tasks: 100 })).to.equal(2);
+    expect(most(1, { tasks: 10 })).to.equal(4);
     expect(most(1, {}, [open(30)])).to.equal(11);
-    // Games that have long clocks are not all due when the short ones are.
-    expect(most(1, {}, [open(1, { tasks: 100 })])).to.equal(40);
   });
 
   it("where clocks grow with all games against an owner, is bounded by their longest", () => {
@@ -57,6 +55,6 @@ describe("what a worker can defend", () => {
   });
 
   it("has no bound with the clocks of the local chain", () => {
-    expect(shortfallOf([open(1e6, { time: { floor: 10, longestQueue: undefined } })], 1)).to.equal(undefined);
+    expect(shortfallOf([open(1e6, { time: { floor: 10, longestQueue: 0 } })], 1)).to.equal(undefined);
   });
 });

@@ -10,8 +10,8 @@ import type { MoveGas } from "../game/play.ts";
 import type { ResolverRead } from "./call.ts";
 import { getMoveGas, resolverGas } from "./gas.ts";
 
-/** Gas that bonds and the payment of an answer are reckoned from, by resolvers that do not tell theirs. */
-const OLDER_GAS = { challenger: 2_778_000n, defender: 2_055_000n, answer: 405_000n } as const;
+/** Gas from which a defender's bond is calculated. Only the resolver of an outdated market asks for one. */
+const DEFENDER_BOND_GAS = 2_055_000n;
 
 /** Wei of the chain's own coin. */
 export interface GetBondsReturn {
@@ -39,8 +39,8 @@ export async function getBonds(client: Client, parameters: ResolverRead = {}): P
   ]);
   return {
     // Three times what the defence takes; see `Bonds.sol`.
-    challenger: max(challenger, (gas === undefined ? OLDER_GAS.challenger : 3n * gas.defence) * fee),
-    defender: defender === 0n ? 0n : max(defender, OLDER_GAS.defender * fee),
+    challenger: max(challenger, 3n * gas.defence * fee),
+    defender: defender === 0n ? 0n : max(defender, DEFENDER_BOND_GAS * fee),
   };
 }
 
@@ -60,7 +60,7 @@ export async function getDemandPayment(client: Client, parameters: ResolverRead 
     resolverGas(client, parameters),
   ]);
   // One and a half times what it takes.
-  return max(told, gas === undefined ? OLDER_GAS.answer * fee : (3n * gas.answer * fee) / 2n);
+  return max(told, (3n * gas.answer * fee) / 2n);
 }
 
 /** A side's bond with room for a base fee that rises until the block that includes it. */

@@ -81,6 +81,6 @@ export async function callResolver<F extends FunctionName<"disputeGame">>(
 ): Promise<Called> {
   signing(client);
   const call = encodeCall("disputeGame", name, args);
-  const data = cheapestForm(name, call, (await resolverGas(client, parameters))?.dataByte);
+  const data = cheapestForm(name, call, (await resolverGas(client, parameters)).dataByte);
   return sendCall(client, resolverAt(parameters.resolver), { kind: name, data }, parameters, value);
 }

@@ -56,8 +56,7 @@ export async function demandAfter(
 
 /**
  * Asks for several chunks of one output at once, going on from an answered data request about the same result; also after the
- * window, where that one is held. Chunks that were asked for before are left out, and not paid for. Older resolvers do not
- * offer it: see `getLongestQueue`.
+ * window, where that one is held. Chunks that were asked for before are left out, and not paid for.
  *
  * @throws ConunError ContractError `DemandStateWrong`, `DemandNotYours`, `DemandExpired`, `WindowOver`, `DemandOutOfRange`,
  * `ChunksOutOfRange`, `BondTooSmall`.

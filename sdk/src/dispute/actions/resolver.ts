@@ -34,7 +34,7 @@ export function withdrawBonds(
   parameters: WriteOptions &
     Pick<ResolverRead, "resolver"> & {
       readonly account?: Address | undefined;
-      /** Who gets what the client's own account was credited, if that takes no coins; older resolvers do not offer it. */
+      /** Who gets what the client's own account was credited, if that takes no coins. */
       readonly receiver?: Address | undefined;
     },
 ): Promise<Called> {

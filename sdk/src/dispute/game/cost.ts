@@ -33,7 +33,7 @@ export const WITHDRAW_GAS = 50_000n;
 const DEMAND_GAS = { call: 190_000n, chunk: 8_000n } as const;
 
 /** An upper estimate of the gas of asking for so many chunks in one transaction. */
-export function demandGasOf(chunks: number, { newWord }: Pick<ResolverGas, "newWord"> = USUAL): bigint {
+export function demandGasOf(chunks: number, { newWord }: ResolverGas): bigint {
   return DEMAND_GAS.call + newWord + BigInt(chunks) * (DEMAND_GAS.chunk + newWord);
 }
 

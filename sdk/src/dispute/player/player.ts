@@ -311,7 +311,7 @@ export class DisputePlayer {
     const call = moveCall(deed, { game: game.game, segment: game.trail.segment, spec, mover: me });
     const value = deed.kind === "open" ? deed.value : 0n;
     const maxFeePerGas = this.#options.maxFeePerGas ?? feeWorth(game, sight.defends.has(game.id), this.#policy.gas);
-    const data = cheapestForm(call.kind, call.data, (await resolverGas(client, { resolver, signal }))?.dataByte);
+    const data = cheapestForm(call.kind, call.data, (await resolverGas(client, { resolver, signal })).dataByte);
     this.#sender.send(key, move, { ...call, data, value, maxFeePerGas }, block, signal);
   }
 }

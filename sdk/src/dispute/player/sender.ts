@@ -97,18 +97,18 @@ export class Sender {
     if (this.#isDue({ key, move }, seenAt)) this.#start([{ key, move }], call, signal);
   }
 
-  /** As {@link send} for the challenges of one job. Many of them share transactions, where the resolver allows that. */
+  /** As {@link send} for the challenges of one job. Many of them share transactions. */
   sendChallenges(
     spec: JobSpec,
     moves: readonly ChallengeMove[],
     { seenAt, maxFeePerGas }: Pick<SentCall, "maxFeePerGas"> & { readonly seenAt: number },
     signal: AbortSignal,
   ): void {
-    const { client, me: challenger } = this.#context;
+    const { me: challenger } = this.#context;
     const due = moves
       .map((move) => ({ key: `${move.key}/${move.deed.position}`, move }))
       .filter((sent) => this.#isDue(sent, seenAt));
-    const isBundled = client.deployment.marketVersion === 2 && due.length >= BUNDLE.least;
+    const isBundled = due.length >= BUNDLE.least;
     while (due.length > 0) {
       const bundle = due.splice(0, isBundled ? BUNDLE.most : 1);
       const targets = bundle.map(({ move }) => ({ ...move.finding, position: move.deed.position, challenger }));

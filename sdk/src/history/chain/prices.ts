@@ -1,6 +1,5 @@
 import type { Client } from "../../client/client.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
-import { hasPools } from "../../pools/contract.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -54,9 +53,7 @@ async function pricesOf(
   const specs = new Map<string, JobSpec>();
   const priceOf = (batch: Settled): bigint | undefined => {
     const [all = [], spec] = [claims.get(keyOf(batch)), specs.get(batch.jobId)];
-    if (spec !== undefined) return all.find(({ slot }) => !isAuditSlot(spec, slot))?.stepPrice;
-    // The first slot is no audit's, whatever the job. But only the specification tells whether the job is in a pool.
-    return all[0]?.slot === 0 && !hasPools(client) ? all[0].stepPrice : undefined;
+    return spec && all.find(({ slot }) => !isAuditSlot(spec, slot))?.stepPrice;
   };
   const { deployment, maxLogRange } = client;
   let missing = batches;

@@ -23,12 +23,10 @@ const DEALS = {
  * The thousand jobs since a time that have spent most, so that no flood of small ones hides them. Left out are those that
  * pay by the task alone, and those without a budget of their own, which may pay no fees. So are jobs in pools,
  * whose prices face no competition.
- *
- * @param hasPools Whether the market has pools; otherwise its subgraph may have no field for them.
  */
-export async function askDeals(view: SubgraphView, since: number, hasPools: boolean): Promise<Deal[]> {
-  const where = { postedAt_gte: String(since), spent_gt: "0", budget_gt: "0", maxStepPrice_gt: "0" };
-  const { jobs } = await view.ask(DEALS, { where: hasPools ? { ...where, pool: 0 } : where });
+export async function askDeals(view: SubgraphView, since: number): Promise<Deal[]> {
+  const where = { postedAt_gte: String(since), spent_gt: "0", budget_gt: "0", maxStepPrice_gt: "0", pool: 0 };
+  const { jobs } = await view.ask(DEALS, { where });
   return jobs.map(({ minStepPrice, maxStepPrice, spent }) => ({
     stepPrice: (minStepPrice + maxStepPrice) / 2n,
     spent,

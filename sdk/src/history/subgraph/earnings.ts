@@ -35,36 +35,24 @@ const WITHDRAWALS = {
 const ACCOUNTS = {
   text: `query Accounts($block: Bytes!, $owner: ID!) {
     account(block: { hash: $block }, id: $owner) { credit }
-    owner(block: { hash: $block }, id: $owner) { earned }
+    owner(block: { hash: $block }, id: $owner) { earned withheld }
   }`,
   data: z.object({
     account: z.nullable(z.object({ credit: big })),
-    owner: z.nullable(z.object({ earned: big })),
+    owner: z.nullable(z.object({ earned: big, withheld: big })),
   }),
 };
 
-const WITHHELD = {
-  text: `query Withheld($block: Bytes!, $owner: ID!) {
-    owner(block: { hash: $block }, id: $owner) { withheld }
-  }`,
-  data: z.object({ owner: z.nullable(z.object({ withheld: big })) }),
-};
-
-/**
- * Asks a subgraph what somebody earned and lost.
- *
- * @param knowsKeepers Whether the market may withhold pay: subgraphs of older ones have no field for it.
- */
-export async function askEarnings(view: SubgraphView, earner: Earner, knowsKeepers = false): Promise<PastEarnings> {
+/** Asks a subgraph what somebody earned and lost. */
+export async function askEarnings(view: SubgraphView, earner: Earner): Promise<PastEarnings> {
   const { operator, from } = earner;
   const owner = earner.owner.toLowerCase();
   const since = (field: string) => (from === undefined ? {} : { [field]: String(from) });
   const whose = { owner, ...(operator === undefined ? {} : { operator: operator.toLowerCase() }) };
-  const [accounts, withdrawals, assignments, kept] = await Promise.all([
+  const [accounts, withdrawals, assignments] = await Promise.all([
     view.ask(ACCOUNTS, { owner }),
     view.all(WITHDRAWALS, { account: owner, kind: "EARNINGS", ...since("time_gte") }),
     view.all(ASSIGNMENTS, { ...whose, status_in: ENDED, ...since("endedAt_gte") }),
-    knowsKeepers ? view.ask(WITHHELD, { owner }) : undefined,
   ]);
   const jobs: Record<JobId, WorkSum> = {};
   for (const one of assignments) {
@@ -76,7 +64,7 @@ export async function askEarnings(view: SubgraphView, earner: Earner, knowsKeepe
     credit: accounts.account?.credit ?? 0n,
     withdrawn: withdrawals.reduce((sum, { amount }) => sum + amount, 0n),
     earnedByOwner: accounts.owner?.earned ?? 0n,
-    withheld: kept?.owner?.withheld,
+    withheld: accounts.owner?.withheld,
   });
 }
 

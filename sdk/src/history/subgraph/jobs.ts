@@ -8,7 +8,7 @@ import type { SubgraphView } from "./view.ts";
 const job = z.object({
   id: bytes,
   requester: by(account),
-  pool: z.optional(z.int()),
+  pool: z.int(),
   taskCount: big,
   batchCount: big,
   settledBatches: big,
@@ -23,25 +23,25 @@ const job = z.object({
   manifest: z.nullable(z.object({ digest: bytes, name: z.string() })),
 });
 
-const jobsQuery = (hasPools: boolean) => ({
+const JOBS = {
   text: `query Jobs($block: Bytes!, $where: Job_filter!, $first: Int!) {
     jobs(block: { hash: $block }, where: $where, first: $first, orderBy: block, orderDirection: desc) {
       id requester { id } taskCount batchCount settledBatches refundedBatches funded spent refunded
-      block postedAt closedAt manifestDigest manifest { digest name } ${hasPools ? "pool" : ""}
+      block postedAt closedAt manifestDigest manifest { digest name } pool
     }
   }`,
   data: z.object({ jobs: z.array(job) }),
-});
+};
 
-/** Asks a subgraph for a page of jobs. That of a market without pools may have no field for them. */
-export async function askJobs(view: SubgraphView, question: JobsQuestion, hasPools: boolean): Promise<PastJobs> {
+/** Asks a subgraph for a page of jobs. */
+export async function askJobs(view: SubgraphView, question: JobsQuestion): Promise<PastJobs> {
   const { requester } = question;
   const filters = requester === undefined ? [] : [{ requester: requester.toLowerCase() }];
-  const { jobs } = await view.ask(jobsQuery(hasPools), pageVariables(filters, question));
+  const { jobs } = await view.ask(JOBS, pageVariables(filters, question));
   return { jobs: jobs.map(pastJob) };
 }
 
-function pastJob({ manifest, manifestDigest, closedAt, pool = 0, ...told }: z.infer<typeof job>): PastJob {
+function pastJob({ manifest, manifestDigest, closedAt, pool, ...told }: z.infer<typeof job>): PastJob {
   const { settledBatches, refundedBatches, funded, spent, refunded, block, postedAt } = told;
   return {
     id: told.id as JobId,

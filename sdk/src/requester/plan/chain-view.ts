@@ -2,7 +2,6 @@ import { abortable } from "../../abort.ts";
 import { getPrepaid } from "../../client/actions/market/accounts.ts";
 import {
   getChainParameters,
-  getMarketVersion,
   getResolverClosed,
   getResolverStatus,
   getTerms,
@@ -28,16 +27,14 @@ export async function viewChain(
 ): Promise<ChainView & { readonly quote: Quote }> {
   const { resolver: wanted, project = ZERO_HASH, signal } = options;
   const sponsored = isSponsored({ project, budget: options.budget });
-  const [terms, parameters, block, resolver, notice, version, load] = await Promise.all([
+  const [terms, parameters, block, resolver, notice, load] = await Promise.all([
     getTerms(client, { signal }),
     getChainParameters(client, { signal }),
     abortable(client.provider.getBlock("latest"), signal),
     resolverFor(client, wanted, signal),
     sponsored ? noticeOf(client, signal) : 0,
-    getMarketVersion(client, { signal }),
     getLoad(client, signal),
   ]);
-  const { asksInTurn } = client.deployment;
   const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
   const quote = await getQuote(client, options, now);
   const its = sponsored ? termsFor({ project }, terms) : terms;
@@ -46,10 +43,8 @@ export async function viewChain(
     parameters,
     now,
     resolver,
-    asksInTurn,
     notice,
     quote,
-    version,
     load: options.key === undefined ? load : keyedLoad(load, quote),
   };
 }

@@ -17,7 +17,7 @@ export function allowsEarly(options: EstimateOptions, chain: ChainView): boolean
   const { postEarly = false, key, bond, batchSize = 1, project = ZERO_HASH, callback = NOBODY } = options;
   // A plan with a key must not depend on timing, and a contract that is called back does not expect a cancellation.
   const isPlain = key === undefined && bond === undefined && batchSize === 1 && project === ZERO_HASH;
-  const isProvable = chain.version === 2 && chain.resolver !== undefined;
+  const isProvable = chain.resolver !== undefined;
   // Each task is a batch of its own.
   const hasRoom = isFastChain(chain.parameters) && busyBatchSeconds(chain) === 0;
   return postEarly !== false && isPlain && callback === NOBODY && isProvable && hasRoom;

@@ -47,9 +47,6 @@ export interface ChainView {
   readonly now: number;
   /** The resolver that the options lead to; none: votes. */
   readonly resolver?: Address | undefined;
-  readonly asksInTurn?: boolean | undefined;
-  /** The market's version; 1 if left out. */
-  readonly version?: 1 | 2 | undefined;
   /** Workers that were at work of late. */
   readonly workers?: number | undefined;
   /** Owners that can take the job, if its audits may have to give its confidence. */
@@ -101,7 +98,7 @@ export function planJob(
   const resolver = options.resolver === "votes" ? NOBODY : (chain.resolver ?? NOBODY);
   const provable = resolver !== NOBODY;
   // Version 2 changes nothing for quorum jobs, and research grants pay only for the windows of version 1.
-  const version = provable && project === ZERO_HASH ? (chain.version ?? 1) : 1;
+  const version: 1 | 2 = provable && project === ZERO_HASH ? 2 : 1;
   const pool = options.pool === undefined ? 0 : Number(options.pool);
   // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
@@ -112,14 +109,7 @@ export function planJob(
   const isAmple = version === 2 && isFastChain(chain.parameters);
   const ample = isAmple ? ampleSteps(options, work, cost, chain) : 0n;
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
-  const { asksInTurn } = chain;
-  const kind = {
-    taskCount,
-    resolver,
-    replicas,
-    maxReplicas,
-    ...(asksInTurn && { asksInTurn: true as const }),
-  };
+  const kind = { taskCount, resolver, replicas, maxReplicas };
   const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, quote);
   const { parameters } = chain;
   const pricedSpeed = speedOfPrice(cost.stepPrice);
@@ -224,7 +214,6 @@ export function planJob(
       replaySpeed: version === 2 ? batching.replaySpeed : 0n,
       backupDelay: version === 2 && replicas === 1 ? planBackupDelay(tasks, measured, speed, parameters) : 0,
     }),
-    ...(asksInTurn && { asksInTurn: true }),
   };
   return spec;
 }

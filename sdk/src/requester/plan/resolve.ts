@@ -1,5 +1,6 @@
 import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Client } from "../../client/client.ts";
+import { requireCurrentMarket } from "../../client/outdated.ts";
 import { networkPoolOf } from "../../extensions/client.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
@@ -24,7 +25,7 @@ const LAB_MATCH_SECONDS = 7 * 86_400;
 /**
  * Checks a job's options, and completes them with what its program, its privacy and its pool imply.
  *
- * @throws ConunError `ARGUMENT_INVALID`, `RESOLVER_MISSING`, `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`, `POOL_UNFIT`.
+ * @throws ConunError `MARKET_OUTDATED`, `ARGUMENT_INVALID`, `RESOLVER_MISSING`, `POOL_UNKNOWN`, `POOL_UNFIT`.
  */
 export async function resolveOptions(
   client: Client,
@@ -32,6 +33,7 @@ export async function resolveOptions(
   given: EstimateOptions,
 ): Promise<{ readonly options: EstimateOptions; readonly chain: Awaited<ReturnType<typeof viewChain>> }> {
   const { signal } = given;
+  requireCurrentMarket(client);
   requireStepBounds(given);
   const container = !traits.isDeterministic;
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;

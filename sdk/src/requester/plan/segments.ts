@@ -151,11 +151,7 @@ export class SegmentMeasuring {
     // A task with checkpoints is a batch of its own, so those that should share one must be seen to end.
     const isAlone = this.#isNamed || (options.taskCount === 1 && !this.#isKeyed);
     const shared = isAlone ? 0 : Math.min(SEGMENT_SECONDS.usual, wantedBatchSeconds(chain) / 2);
-    // In version 1 the window grows with the step limit, so a task that is shorter than a segment must keep its own.
-    this.#trialSeconds = Math.min(
-      seconds,
-      chain.version === 2 ? Math.max(TRIAL_SECONDS, shared) : SEGMENT_SECONDS.usual,
-    );
+    this.#trialSeconds = Math.min(seconds, Math.max(TRIAL_SECONDS, shared));
     const inTrial = stepsIn(this.#trialSeconds, Number(ORDINARY_STEPS));
     const trialSteps =
       steps !== undefined ? min(max(steps, leastSegmentSteps(0)), inTrial) : this.#isKeyed ? inTrial : undefined;

@@ -199,8 +199,7 @@ async function storeAndPlan(
     inputs: hashesAll ? published.index.cid : undefined,
   });
   const { tasksRoot, taskCount } = published;
-  const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
-  const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
+  const keeper = options.keeper === false ? undefined : await storage.keeper?.({ signal });
   const work = { programId: stored.id, tasksRoot, taskCount, manifestDigest: ZERO_HASH, measured, keeper };
   const { spec: whole, cost } = await plan(work);
   const isLong = measured?.segments !== undefined;

@@ -13,12 +13,11 @@ import {
   cancelDemand,
   closeDemand,
   collectDemand,
-  demandAfter,
   demandChunk,
   demandChunks,
   timeoutDemand,
 } from "../../dispute/actions/demands.ts";
-import { getLongestQueue, resolverGas } from "../../dispute/actions/gas.ts";
+import { resolverGas } from "../../dispute/actions/gas.ts";
 import { spareIndex } from "../../dispute/demand/demand.ts";
 import { takeBackRest } from "../../dispute/demand/rest.ts";
 import { type Run, ShownOutputs } from "../../dispute/demand/shown-outputs.ts";
@@ -225,7 +224,7 @@ class Asking {
       await this.#send(one, () => timeoutDemand(client, { ...write, asked }));
       return true;
     }
-    const asks = await this.#asks(one, now);
+    const asks = this.#asks(one, now);
     const made = asks.length > 0 && (await this.#ask(one, asks));
     if (made || (open.length > 0 && shown.results === undefined)) return true;
     await this.#close(one);
@@ -233,7 +232,7 @@ class Asking {
   }
 
   /** What can be asked for now. */
-  async #asks({ ref, shown, isLate }: Lacking, now: number): Promise<Ask[]> {
+  #asks({ ref, shown, isLate }: Lacking, now: number): Ask[] {
     const [client, write] = [this.#client, this.#write];
     const own = shown.requests.filter(({ own }) => own);
     const isWaiting = own.some(({ state }) => state === "open");
@@ -243,22 +242,14 @@ class Asking {
     const taken = new Set(
       shown.requests.filter(({ demand }) => demand.index === 0).map(({ demand }) => demand.position),
     );
-    const single = (position: bigint, index: number, after?: typeof from): Ask => {
+    const single = (position: bigint, index: number): Ask => {
       const chunk = { ...write, kind: "output", position, index } as const;
-      const send = (payment: bigint) =>
-        after === undefined
-          ? demandChunk(client, { ...ref, ...chunk, payment })
-          : demandAfter(client, { ...chunk, shown: after, payment });
+      const send = (payment: bigint) => demandChunk(client, { ...ref, ...chunk, payment });
       return { chunks: 1, send };
     };
     // Where somebody else has asked, only an own data request gives the right to go on after the window.
     const firsts = shown.unknown.map((position) => ({ position, first: taken.has(position) ? spareIndex() : 0 }));
     const runs = shown.unasked(RUN_CHUNKS);
-    if ((await getLongestQueue(client, write)) === undefined) {
-      // Older resolvers have few places, and no runs.
-      const [next] = [...runs, ...firsts];
-      return next === undefined || isWaiting || isLate ? [] : [single(next.position, next.first, from)];
-    }
     if (from === undefined) {
       const beginnings = firsts.length > 0 || isWaiting ? firsts : runs.slice(0, 1);
       return isLate ? [] : beginnings.map(({ position, first }) => single(position, first));

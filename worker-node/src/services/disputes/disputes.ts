@@ -5,12 +5,12 @@ import {
   con,
   DisputePlayer,
   getGameParameters,
-  getLongestQueue,
   type Hex,
   type PlayedGame,
 } from "@conun/sdk";
 import type { DisputeSource, MarketEvent } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
+import { LONGEST_QUEUE } from "@conun/sdk/internal/storage";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { snapshotBytes } from "../../config/policy.ts";
@@ -91,8 +91,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
     if (parameters.length > 0) this.#answerSeconds = Math.min(...parameters.map(({ answerFloor }) => answerFloor));
     for (const [i, { answerFloor, gameFloor }] of parameters.entries()) {
       const resolver = resolvers[i] as Address;
-      const longestQueue = await getLongestQueue(client, { resolver, signal });
-      this.#times.set(resolver.toLowerCase(), { floor: Math.min(answerFloor, gameFloor), longestQueue });
+      this.#times.set(resolver.toLowerCase(), { floor: Math.min(answerFloor, gameFloor), longestQueue: LONGEST_QUEUE });
     }
     await defence.check();
     for (const [resolver, player] of this.#players) await books.catchUp(resolver as Address, player.resumeBlock);

@@ -82,7 +82,6 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
       results: new Set([...job.mine.keys(), ...drafts.batches(job.id)]).size,
       tasks,
       taskSteps: shown.tasks > 0 ? shown.steps / shown.tasks : Number(timed?.sample.steps ?? spec.limits.steps),
-      stepLimit: Number(spec.limits.steps),
       taskSeconds: prepared && (timed?.taskSeconds ?? Number(spec.limits.steps) / prepared.stepsPerSecond),
       time,
       bytes: prepared && prepared.inputBytes + tasks * prepared.sample.outputBytes,

@@ -2,7 +2,7 @@ import { duration } from "@conun/cli-kit/internal";
 import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";
-import { MOVE_STAKE } from "../upgrade-watch.ts";
+import { MOVE_STAKE, OUTDATED_MARKET } from "../upgrade-watch.ts";
 import { unopenedText } from "./left-open.ts";
 import { reasonOf } from "./told-hold.ts";
 import type { WorkerStatus } from "./worker-status.ts";
@@ -55,6 +55,8 @@ export function obstaclesIn(status: WorkerStatus, minGas: bigint): Obstacle[] {
     const what = `The network has a new market, ${status.newMarket}, and new jobs go there.`;
     const waits = "The worker switches when its results in the old market are final.";
     found.push({ code: "new-market", what, todo: account.allottedUnits === "0" ? waits : MOVE_STAKE });
+  } else if (status.isMarketOutdated && works) {
+    found.push({ code: "outdated-market", ...OUTDATED_MARKET });
   }
   const unopened = unopenedText(status);
   if (unopened !== undefined) {

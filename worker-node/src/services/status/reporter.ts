@@ -141,6 +141,7 @@ export class Reporter
         })),
       },
       newMarket: this.parts.upgrade.newer?.market,
+      isMarketOutdated: client.deployment.isOutdated || undefined,
       exposure: mapExposure(exposure, String),
       run: {
         mode: config.run.mode,

@@ -61,6 +61,8 @@ export interface WorkerStatus {
   };
   /** The market that an upgrade has put in place of the one that it serves. */
   readonly newMarket?: string | undefined;
+  /** Whether the market that it serves is too old for new claims. */
+  readonly isMarketOutdated?: boolean | undefined;
   /** What can be lost of the stake, in wei of CON. */
   readonly exposure?: Exposure<string>;
   /** Whether this machine computes now, and if not, why. Unix milliseconds, and seconds since the start. */

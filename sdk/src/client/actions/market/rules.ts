@@ -37,7 +37,7 @@ export function getChainParameters(client: Client, parameters: ReadOptions = {})
  * @example const version = await getMarketVersion(client);
  */
 export async function getMarketVersion({ deployment }: Client, _parameters: ReadOptions = {}): Promise<1 | 2> {
-  return deployment.marketVersion ?? 1;
+  return deployment.isOutdated ? 1 : 2;
 }
 
 /**
@@ -56,7 +56,7 @@ export function getResolverStatus(client: Client, parameters: ReadParameters<"re
  * @example const closed = await getResolverClosed(client, { resolver: spec.resolver });
  */
 export async function getResolverClosed(client: Client, parameters: ReadParameters<"resolver">): Promise<boolean> {
-  if (client.deployment.voidsAtOnce) return (await getResolverStatus(client, parameters)) === "void";
+  if (client.deployment.isOutdated) return (await getResolverStatus(client, parameters)) === "void";
   return (await readContract(client, "market", "resolverClosedAt", parameters, parameters)) !== 0n;
 }
 

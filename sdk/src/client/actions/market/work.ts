@@ -25,12 +25,12 @@ export function claim(client: Client, parameters: ClaimParameters): Promise<Writ
 
 /**
  * As {@link claim}, and leaves out what others were faster with: slots that somebody has taken, and batches that the job's free budget
- * does not hold any more. `BatchClaimed` among the events tells what the account has. Markets without it claim all or nothing.
+ * does not hold any more. `BatchClaimed` among the events tells what the account has.
  * @throws ConunError as {@link claim}, and ContractError `NothingFree`.
  * @example const { events } = await claimFree(client, { spec, claims: [{ batch: 0n, slot: 0 }, { batch: 1n, slot: 0 }] });
  */
 export function claimFree(client: Client, parameters: ClaimParameters): Promise<Written<"market">> {
-  return writeContract(client, "market", client.deployment.claimsWhole ? "claim" : "claimFree", parameters, parameters);
+  return writeContract(client, "market", "claimFree", parameters, parameters);
 }
 
 /** Parameters of {@link claimAndCommit}. */
@@ -62,8 +62,7 @@ export function claimAndCommit(client: Client, parameters: ClaimAndCommitParamet
  * @example const { events } = await claimFreeAndCommit(client, { spec, claims: [{ batch, slot, turn, commitment }] });
  */
 export function claimFreeAndCommit(client: Client, parameters: ClaimAndCommitParameters): Promise<Written<"market">> {
-  const name = client.deployment.claimsWhole ? "claimAndCommit" : "claimFreeAndCommit";
-  return writeContract(client, "market", name, parameters, parameters);
+  return writeContract(client, "market", "claimFreeAndCommit", parameters, parameters);
 }
 
 /** Parameters of {@link commit}. */
@@ -138,7 +137,7 @@ export function handBack(
   client: Client,
   parameters: WriteParameters<"spec" | "batch" | "slot">,
 ): Promise<Written<"market">> {
-  if (client.deployment.marketVersion !== 2) return release(client, parameters);
+  if (client.deployment.isOutdated) return release(client, parameters);
   return writeContract(client, "market", "handBack", numbered(parameters), parameters);
 }
 
@@ -148,7 +147,7 @@ export function handBack(
  * @example const units = await getHandBackAllowance(client, { owner });
  */
 export async function getHandBackAllowance(client: Client, parameters: ReadParameters<"owner">): Promise<bigint> {
-  if (client.deployment.marketVersion !== 2) return 0n;
+  if (client.deployment.isOutdated) return 0n;
   return readContract(client, "market", "handBackAllowance", parameters, parameters);
 }
 
