@@ -86,14 +86,9 @@ describe("work that is given no option", function () {
     const all = [...seeded, ...(await draws("first", "1\n1\n")), ...(await draws("second", "2\n3\n"))];
     expect(new Set(all).size).to.equal(6);
     expect(await draws("again", "1\n1\n", "--seed", "7")).to.deep.equal(seeded);
-    expect((await command("job", "map", program, "--seed", "-1")).stderr).to.contain("a whole number from 0");
-  });
-
-  it("--seed index gives each task its index as its seed", async () => {
-    const program = await file("dice.wasm", dice);
-    const work = ["--jsonl", await file("indexed.jsonl", '{"stdin":"a","seed":1}\n{"stdin":"b"}\n')];
-    await command("job", "map", program, ...work, "--seed", "index", "--out", path("indexed"), "--yes");
-    expect(await readFile(path("indexed", "1.out"))).to.deep.equal(await readFile(path("indexed", "0.out")));
+    for (const seed of ["-1", "index"]) {
+      expect((await command("job", "map", program, "--seed", seed)).stderr).to.contain("a whole number from 0");
+    }
   });
 
   it("replicates with a fixed seed are warned of, and those that are seeded from the clock differ", async () => {

@@ -130,15 +130,8 @@ class Generators(Project):
         self.assertEqual(draws(5), draws(5))
         self.assertEqual(len({*draws(5), *draws(6)}), 4)
         self.assertNotEqual(conun.map(abs, [1]).seed, conun.map(abs, [1]).seed)
-        for wrong in {"seed": -1}, {"seed": 2**256}, {"seed": 1.5}, {"options": ["--seed=1"]}, {"trial": -1}:
+        for wrong in {"seed": -1}, {"seed": 2**256}, {"seed": "index"}, {"options": ["--seed=1"]}, {"trial": -1}:
             self.assertRaises((TypeError, ValueError), conun.map, abs, [1], **wrong)
-
-    def test_seeding_by_index_leaves_generators_as_they_are(self):
-        dice = random.Random(42)
-        self.assertEqual(called(lambda: dice.random(), seed="index"), 0.6394267984578837)
-        self.assertEqual(warnings_of(lambda _: dice.random(), seed="index"), "")
-        self.assertRaisesRegex(ValueError, "only for conun.map", conun.Executor, seed="index")
-        self.assertRaisesRegex(ValueError, "container", conun.map, abs, [1], seed="index", pool=1, native=True)
 
 
 class Settings(Project):

@@ -222,7 +222,7 @@ describe("results are checked as they come", function () {
     await answer(job, 0, workers[0]);
     await bench.pass(601);
     await job.settle();
-    const post = () => conun.mapOutputs(job, PROGRAM, { seeding: "index", key: "by index" });
+    const post = () => conun.mapOutputs(job, PROGRAM, { seed: "index", key: "by index" });
     const next = await post();
     const tasks = await (await next.inputs()).tasks(0, 2);
     expect(tasks.map(({ region }) => Number(toHex(parseInputRegion(region).seed)))).to.deep.equal([0, 1]);

@@ -113,16 +113,21 @@ describe("the steps of a pipeline", () => {
     expect((await place({ ...jobs, "k > a 1 attempt 2": {} }, { program: "a" }))[0].key).to.equal("k > a 1 attempt 2");
   });
 
+  it("keep a job that was seeded by index", async () => {
+    const [placed] = await place({ "k > a 1 seed index": {} }, { program: "a" });
+    expect([placed.key, placed.step.seed]).to.deep.equal(["k > a 1 seed index", "index"]);
+  });
+
   it("have another key only for settings that change results or privacy", async () => {
     const jobs = { "k > a 1": {}, "k > a 1 > b 1": {} };
     const keyWith = async (settings) =>
-      (await place(jobs, { program: "a" }, { program: "b", seed: settings.seeding ? undefined : 0, ...settings }))[1]
+      (await place(jobs, { program: "a" }, { program: "b", seed: 0, ...settings }))[1]
         .key;
     const same = { pool: 1, private: false, reads: "stdout", seed: 0n, prepaid: true, checkpoints: {}, tolerance: 0 };
     expect(await keyWith(same)).to.equal("k > a 1 > b 1");
-    const others = [{ pool: 1, private: true }, { reads: "/out/a" }, { seed: 7 }, { seeding: "index" }];
+    const others = [{ pool: 1, private: true }, { reads: "/out/a" }, { seed: 7 }];
     expect(await Promise.all(others.map(keyWith))).to.deep.equal(
-      ["private 1", 'reads "/out/a"', "seed 7", "seed index"].map((words) => `k > a 1 > b 1 ${words}`),
+      ["private 1", 'reads "/out/a"', "seed 7"].map((words) => `k > a 1 > b 1 ${words}`),
     );
   });
 

@@ -1,7 +1,7 @@
 import { inputRegion, inputRoots, toHex } from "@conun/vm";
 import { taskSeed, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
-import { jobSeedOf, peekInputs } from "../src/requester/plan/inputs.ts";
+import { peekInputs } from "../src/requester/plan/inputs.ts";
 import { chooseSeed } from "../src/requester/plan/job-seed.ts";
 import { seedingOf } from "../src/requester/submit/key.ts";
 
@@ -43,9 +43,7 @@ describe("the seeds of a job's tasks", () => {
     expect(chooseSeed(one, { seed: 0, key: "a", measured: { seed: 5n } })).to.equal(0);
   });
 
-  it("are the tasks' indices on request", async () => {
-    for (const wrong of [{ seeding: "other" }, { seeding: "index", seed: 0 }])
-      expect(() => jobSeedOf(wrong)).to.throw("seeding");
+  it("are the tasks' indices where a stored job has that seed", async () => {
     expect(await seedsOf(numbers(5, 3), "index")).to.deep.equal([0, 1, 2].map((index) => toHex(taskSeed(index))));
   });
 

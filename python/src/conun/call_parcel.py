@@ -11,7 +11,7 @@ import cloudpickle
 from .capturing import Captured, Capturer
 from .computed import describe_changed
 from .context import Context
-from .generators import Seed, task_seed
+from .generators import task_seed
 from .initializer import CHANGED
 from .modules import imported_by
 from .options import JobOptions
@@ -107,7 +107,7 @@ class CallParcel(Parcel):
         return common
 
 
-def call_seed(calls: list[Captured], number: int, seed: Seed) -> bytes:
+def call_seed(calls: list[Captured], number: int, seed: int) -> bytes:
     """A derived seed differs from call to call by itself, and repeats when the program seeds its generators again."""
     return calls[0].seed or task_seed(seed, number, b"")
 

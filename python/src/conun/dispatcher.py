@@ -46,8 +46,6 @@ class Dispatcher:
     ) -> None:
         if any(one.partition("=")[0] in ("--budget", "--network") for one in options.flags):
             raise TypeError("Give budget= and network= as arguments of their own.")
-        if options.seed == "index":
-            raise ValueError('seed="index" is only for conun.map: every job would draw the same numbers.')
         display = Display(options.progress, options.flags)
         # joblib never closes its backend.
         weakref.finalize(self, display.close)

@@ -4,10 +4,10 @@ import hashlib
 import secrets
 import sys
 from collections.abc import Iterable
-from typing import Any, Literal
+from typing import Any
 
 from .generator_states import take_state
-from .remote.seeding import NO_SEED, SEED_BYTES, SEPARATE, SOURCE_BYTES, SOURCES
+from .remote.seeding import SEED_BYTES, SEPARATE, SOURCE_BYTES, SOURCES
 
 SEED_BITS = 256
 SOURCE_BITS = 8 * SOURCE_BYTES
@@ -21,21 +21,18 @@ GLOBAL_GENERATORS = (
     ("torch", "default_generator"),
 )
 
-# With "index", the sandbox is seeded with the task's index, and the package reseeds no generator.
-Seed = int | Literal["index"]
 
-
-def is_derived(seed: Seed) -> bool:
-    return seed != "index" and DERIVED <= seed < 2 * DERIVED
+def is_derived(seed: int) -> bool:
+    return DERIVED <= seed < 2 * DERIVED
 
 
 def new_system_seed() -> int:
     return secrets.randbits(SOURCE_BITS)
 
 
-def system_seed(seed: Seed) -> Seed:
+def system_seed(seed: int) -> int:
     """The seed of the job, from which the sandbox's `os.urandom` follows."""
-    return int(seed) % 2**SOURCE_BITS if is_derived(seed) else seed
+    return seed % 2**SOURCE_BITS if is_derived(seed) else seed
 
 
 def derived_seed(generators: Iterable[Any], system: int) -> int:
@@ -49,10 +46,8 @@ def seed_from(generators: Iterable[Any]) -> bytes:
     return hashlib.sha256(b"".join(states)).digest()[:SOURCE_BYTES] if states else secrets.token_bytes(SOURCE_BYTES)
 
 
-def task_seed(seed: Seed, index: int, arguments: bytes) -> bytes:
+def task_seed(seed: int, index: int, arguments: bytes) -> bytes:
     """The package derives it, so that the local trial can draw the same numbers as its task."""
-    if seed == "index":
-        return NO_SEED
     if is_derived(seed):
         return SEPARATE + index.to_bytes(8) + (seed - DERIVED).to_bytes(SOURCE_BYTES * len(SOURCES))
     return hashlib.sha256(seed.to_bytes(32) + index.to_bytes(8) + arguments).digest()[:SEED_BYTES]

@@ -10,7 +10,6 @@ from .command import ask
 from .display import Display
 from .errors import Caller, TaskFailed
 from .files import Files
-from .generators import Seed
 from .job_name import name_flags, name_of
 from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
@@ -26,7 +25,7 @@ class Options(Request, total=False):
     ordered: bool
     progress: bool
     options: Sequence[str]
-    seed: Seed | None
+    seed: int | None
     trial: bool | float
     allow_pickle: bool
 
@@ -82,7 +81,7 @@ def map(
     return_exceptions: bool = False,
     progress: bool = True,
     options: Sequence[str] = (),
-    seed: Seed | None = None,
+    seed: int | None = None,
     trial: bool | float = True,
     allow_pickle: bool = False,
     **request: Unpack[Request],
@@ -99,7 +98,6 @@ def map(
     progress: False shows nothing but warnings.
     options: further ones of `conun job map`, such as ["--check", "0.1"].
     seed: fixes all random numbers; else they repeat if this process has seeded the generators that the function uses.
-        "index" seeds as the first release did.
     trial: compares the tasks with this process, and raises `ResultDiffers` if they certainly differ. Your modules are
         imported again to find changed variables, and the function runs on the first two inputs in a fork that keeps no
         files. False for neither, or a time limit in seconds.

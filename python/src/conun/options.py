@@ -13,7 +13,7 @@ from .budget import wei_of
 from .errors import Caller, CannotTravel, ResultDiffers
 from .files import Files, paths_of
 from .flags import request_flags
-from .generators import SEED_BITS, Seed, is_derived, new_system_seed, system_seed
+from .generators import SEED_BITS, is_derived, new_system_seed, system_seed
 from .network_pool import require_network_pool
 from .packages import PACKAGE_FLAGS, packages_for
 from .parcel import Parcel
@@ -36,13 +36,11 @@ def check_function(function: object, usage: str, is_native: bool) -> None:
         raise CannotTravel("A generator cannot come back from a task: return a list instead of using `yield`.")
 
 
-def chosen_seed(seed: Seed | None) -> Seed:
+def chosen_seed(seed: int | None) -> int:
     if seed is None:
         return new_system_seed()
-    if seed == "index":
-        return seed
     if not 0 <= operator.index(seed) < 2**SEED_BITS and not is_derived(seed):
-        raise ValueError(f'seed must be an integer from 0 to 2**{SEED_BITS} - 1, a map\'s `seed`, or "index".')
+        raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1, or a map's `seed`.")
     return operator.index(seed)
 
 
@@ -69,7 +67,7 @@ class JobOptions:
     progress: bool
     # The requester's further options of the command.
     flags: list[str]
-    seed: Seed
+    seed: int
     is_seeded: bool
     trial_seconds: float
     # The time limit for importing the requester's modules again; 0 if the requester has turned all comparisons off.
@@ -84,7 +82,7 @@ class JobOptions:
         files: Files = None,
         progress: bool = True,
         options: Sequence[str] = (),
-        seed: Seed | None = None,
+        seed: int | None = None,
         trial: bool | float = True,
         allow_pickle: bool = False,
         **request: Unpack[Request],
@@ -104,8 +102,6 @@ class JobOptions:
         if needing:
             require_network_pool(needing[0], [*flags, *network_flags])
         is_native = bool(request.get("native"))
-        if is_native and seed == "index":
-            raise ValueError('seed="index" would leave numpy unseeded in a container: give a number.')
         if not 0 <= trial <= MAX_TRIAL_SECONDS:
             raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
         return JobOptions(
@@ -116,8 +112,8 @@ class JobOptions:
             flags=[*request_flags(request), *flags],
             seed=chosen_seed(seed),
             is_seeded=seed is not None,
-            # This machine may lack the packages and the hardware of a native job, and has no stream for "index".
-            trial_seconds=0 if is_native or seed == "index" else DEFAULT_SECONDS if trial is True else float(trial),
+            # This machine may lack the packages and the hardware of a native job.
+            trial_seconds=0 if is_native else DEFAULT_SECONDS if trial is True else float(trial),
             import_seconds=IMPORT_SECONDS if trial is True else float(trial),
             is_native=is_native,
             allow_pickle=allow_pickle,

@@ -19,7 +19,7 @@ from .edits import describe_edit, renews_bytecode
 from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
-from .generators import Seed, derived_seed, task_seed
+from .generators import derived_seed, task_seed
 from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings, describe_warning_filters
 from .local_paths import describe_local_paths
@@ -61,7 +61,7 @@ class Parcel:
         function: Any,
         calls: Iterable[Call],
         files: tuple[Path, ...] = (),
-        seed: Seed = 0,
+        seed: int = 0,
         is_native: bool = False,
         is_seeded: bool = True,
     ) -> None:

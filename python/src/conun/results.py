@@ -10,14 +10,13 @@ from typing import Any
 from .budget import con_text, wei_of
 from .command import ask, lines_of
 from .errors import ConunError
-from .generators import Seed
 from .run import Run
 
 
 class Results[Result]:
     """Results, for one `for` or `async for`. The job begins with the loop; leaving that early cancels it."""
 
-    def __init__(self, run: Run, shape: Callable[[int, Any], Result], network: list[str], seed: Seed | None) -> None:
+    def __init__(self, run: Run, shape: Callable[[int, Any], Result], network: list[str], seed: int | None) -> None:
         self._run, self._shape, self._network, self._seed = run, shape, network, seed
 
     @property
@@ -30,8 +29,6 @@ class Results[Result]:
         """Pass it as `seed=` to draw the same random numbers again."""
         if self._seed is None:
             raise ConunError("Only the process that posted a job knows its seed.")
-        if self._seed == "index":
-            raise ConunError('This map has no numeric seed: pass seed="index" again.')
         return self._seed
 
     @property

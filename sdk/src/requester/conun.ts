@@ -330,7 +330,7 @@ export class Conun {
     job: Pick<PreparedJob, "spec" | "seed"> & Partial<Pick<PreparedJob, "hint">>,
     program: Program,
     inputs: TaskInputs,
-    options: Pick<MapOptions, "seed" | "seeding" | "key" | "signal"> = {},
+    options: Pick<MapOptions, "seed" | "key" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
     const { client } = job instanceof Job ? job : this;

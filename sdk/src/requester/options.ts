@@ -115,10 +115,9 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
    * A whole number below 2^256 from which, with each task's index and input, the tasks' random streams are derived.
    * The same seed and inputs give the same results. By default, each job or stream gets a new seed, which its `seed` holds.
    * With a `key`, the default follows from that key and the account.
+   * `index` is the seed of stored jobs whose tasks were seeded by their indices.
    */
-  readonly seed?: bigint | number | undefined;
-  /** In place of `seed`: each task's seed is its index, as in the first releases. All such jobs share their random streams. */
-  readonly seeding?: "index" | undefined;
+  readonly seed?: JobSeed | undefined;
   /** Workers that have to agree on a batch: by default 1 with fraud proofs, and 2 without. */
   readonly replicas?: number | undefined;
   /**

@@ -21,7 +21,7 @@ export interface ParsedInput {
   readonly seed: Uint8Array;
 }
 
-/** The seed of a task with `seeding: "index"`: its index as a 32-byte big-endian word. */
+/** A number as the seed of a task: a 32-byte big-endian word. */
 export { uintWord as taskSeed } from "./bytes.ts";
 
 /**

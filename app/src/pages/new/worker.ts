@@ -170,7 +170,7 @@ async function store(
   const { spec, hint, notices } = await posting.prepare({
     name: draft.title || draft.program.name,
     // The chain does not record a job's seed.
-    annotations: { seed: String(options.seed ?? "index") },
+    annotations: { seed: String(options.seed) },
     mediaType,
     budget: draft.project === undefined ? estimate.spec.budget : 0n,
     price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown

@@ -84,7 +84,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "names",
   ],
   seed: [
-    "seed for the tasks' random numbers: the same seed repeats a run; `index` seeds each task with its index (default: that of the results folder, or else a new one, which `job describe` shows)",
+    "seed for the tasks' random numbers: the same seed repeats a run (default: that of the results folder, or else a new one, which `job describe` shows)",
     "n",
   ],
   tolerance: [

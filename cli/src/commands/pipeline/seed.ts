@@ -23,7 +23,7 @@ export interface SeededSteps {
 const nameOf = (key: string): string => `${key.replace(" ", "-")}.seed`;
 const inFolder = (out: string, key: string): string => join(out, RECORD_FOLDER, nameOf(key));
 const onMachine = (key: string): string => join(conunPaths().data, "seeds", nameOf(key));
-const isUnseeded = ({ seed, seeding }: LoadedStep): boolean => (seed ?? seeding) === undefined;
+const isUnseeded = ({ seed }: LoadedStep): boolean => seed === undefined;
 
 const withSeed = (steps: readonly LoadedStep[], seed: bigint): readonly LoadedStep[] =>
   seed === OF_KEY ? steps : steps.map((step) => (isUnseeded(step) ? { ...step, seed } : step));

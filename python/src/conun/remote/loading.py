@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import IO, Any
 
 from .script_names import note_definition
-from .seeding import NO_SEED, OWN, SEED_BYTES, Seeds, read_seeds, seed_generator, seed_generators
+from .seeding import OWN, SEED_BYTES, Seeds, read_seeds, seed_generator, seed_generators
 
 FUNCTION = "conun-function.pickle"
 # The program's excerpt of cloudpickle. Under its own name, it would hide the installed package.
@@ -76,7 +76,7 @@ def load_call(script: str) -> tuple[Any, tuple[Any, ...]]:
     stdin = sys.stdin.buffer
     seeds = read_seeds(stdin)
     # A run that resumes from /checkpoint must not draw the numbers of the earlier runs again.
-    if NO_SEED not in seeds and (resumed := os.environ.get("CONUN_RESUME_SEED")):
+    if resumed := os.environ.get("CONUN_RESUME_SEED"):
         seeds = [random.Random(resumed).randbytes(SEED_BYTES) for _ in seeds]
     _preloaded = _preloaded or load_file(script)
     return load_arguments(_preloaded or load_common(stdin), seeds, stdin)

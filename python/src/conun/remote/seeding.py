@@ -5,7 +5,6 @@ import sys
 from typing import IO, Any
 
 SEED_BYTES = 16
-NO_SEED = bytes(SEED_BYTES)
 # A task has a seed for each of these: three global generators, the one of torch, the requester's own generators, and
 # whatever else draws random numbers.
 PYTHON, NUMPY, SYMPY, TORCH, OWN, SYSTEM = SOURCES = range(6)
@@ -30,8 +29,6 @@ def read_seeds(file: IO[bytes]) -> Seeds:
 
 def seed_generators(seeds: Seeds, generators: list[Any]) -> None:
     """Gives each generator a stream of its own."""
-    if seeds[PYTHON] == NO_SEED:
-        return
     random.seed(seeds[PYTHON])
     seed_generator(sys.modules.get("numpy.random"), seeds[NUMPY], -2)
     seed_generator(getattr(sys.modules.get("sympy.core.random"), "rng", None), seeds[SYMPY], -1)

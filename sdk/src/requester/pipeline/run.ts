@@ -1,7 +1,7 @@
 import { ConunError } from "../../errors/error.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import type { Job } from "../job.ts";
-import { jobSeedOf, type TaskInputs } from "../plan/inputs.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
 import { ensureOutputs } from "./again.ts";
 import type { CheckedJob } from "./checked.ts";
 import type { TaskSpan } from "./groups.ts";
@@ -34,7 +34,7 @@ function checkedStage({ job, summary, refusal }: CheckedJob, leftOut: number): S
 }
 
 function publicPart({ jobs, step }: Step, { job, leftOut, unchecked, summary }: Stage): PipelineStage {
-  return { job, seed: jobSeedOf(step) ?? 0n, spent: jobs.funds.spent, leftOut, unchecked, summary };
+  return { job, seed: step.seed ?? 0n, spent: jobs.funds.spent, leftOut, unchecked, summary };
 }
 
 /** A pipeline while it runs: each step begins when those that it reads are over, and all are paid out of one purse. */

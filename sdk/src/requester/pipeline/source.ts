@@ -17,7 +17,7 @@ export interface OutputSource {
 }
 
 /** With the options of the job that reads them. */
-export type SourceOptions = JoinOptions & Pick<EstimateOptions, "seeding" | "private">;
+export type SourceOptions = JoinOptions & Pick<EstimateOptions, "seed" | "private">;
 
 /**
  * Finds the outputs of jobs that were run to their end. Where the storage cannot make inputs of them they are read and stored here.
@@ -32,7 +32,7 @@ export async function outputSource(
   const { group = 1, reads = "stdout", signal, onLeftOut } = joining;
   checkGroup(group);
   // Storage joins what accepted results printed, unencrypted and with derived seeds.
-  const isPlain = reads === "stdout" && !(joining.seeding || joining.private);
+  const isPlain = reads === "stdout" && joining.seed !== "index" && !joining.private;
   const isStored = jobs.every((job) => !(job instanceof StepJob || isPrivate(job.spec)));
   const stored = isPlain && isStored ? await StoredOutputs.find(jobs, storages, group, signal) : undefined;
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };

@@ -15,7 +15,7 @@ export interface PipelineStep
       "resolver" | "replicas" | "retries" | "batchSize" | "name" | "mediaType" | "limits" | "price"
     >,
     Pick<JobOptions, "timeouts" | "auditRate" | "bond" | "pool" | "tolerance" | "compare" | "compareIgnore">,
-    Pick<JobOptions, "private" | "prepaid" | "seed" | "seeding" | "onNoQuorum" | "keeper" | "trial" | "confidence"> {
+    Pick<JobOptions, "private" | "prepaid" | "seed" | "onNoQuorum" | "keeper" | "trial" | "confidence"> {
   readonly program: Program;
   /**
    * Steps whose outputs it reads, one behind another, by their places in the list, from 0; they stand before it. With none

@@ -10,7 +10,6 @@ import { againKey, retryKey, trialKey } from "../children/keys.ts";
 import type { Job } from "../job.ts";
 // Through this file, bundlers split the SDK's entry into fewer parts.
 import { saltOf } from "../on-demand.ts";
-import { jobSeedOf } from "../plan/inputs.ts";
 import { seedOfKey } from "../plan/job-seed.ts";
 import { planSpace } from "../plan/plan.ts";
 import { hasRefuted } from "../track/progress.ts";
@@ -58,17 +57,19 @@ export async function placeSteps(
 
 type FoundStep = Pick<PlacedStep, "step" | "key"> & Partial<PlacedStep>;
 
-/** Gives a step without a seed the one that follows from its key. If an earlier release has posted it, it keeps the seed 0. */
+/** Gives a step without a seed the one that follows from its key. If it was posted with the seed 0 or `index`, it keeps that. */
 async function findSeeded(
   step: PipelineStep,
   seed: bigint,
   find: (step: PipelineStep) => Promise<FoundStep>,
 ): Promise<FoundStep> {
-  if (jobSeedOf(step) !== undefined) return find(step);
+  if (step.seed !== undefined) return find(step);
   const seeded = await find({ ...step, seed });
   if (seeded.job !== undefined) return seeded;
   const earlier = await find(step);
-  return earlier.job === undefined ? seeded : { ...earlier, step: earlier.isVoid ? { ...step, seed: 0n } : step };
+  if (earlier.job !== undefined) return { ...earlier, step: earlier.isVoid ? { ...step, seed: 0n } : step };
+  const byIndex = await find({ ...step, seed: "index" });
+  return byIndex.job === undefined ? seeded : byIndex;
 }
 
 function joinKeys(first: string, before: readonly PlacedStep[]): string {
@@ -137,10 +138,10 @@ async function findSeries(
 
 /** Settings that change a step's inputs or who can read them, as text for a key. The defaults must stay empty. */
 function identityOf(step: PipelineStep): string {
-  const { reads = "stdout", seed, seeding, pool } = step;
+  const { reads = "stdout", seed, pool } = step;
   return [
     reads === "stdout" ? "" : ` reads ${JSON.stringify(reads)}`,
-    seed || seeding ? ` seed ${seeding ?? seed}` : "",
+    seed ? ` seed ${seed}` : "",
     step.private ? ` private ${pool}` : "",
   ].join("");
 }

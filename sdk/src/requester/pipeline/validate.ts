@@ -3,7 +3,6 @@ import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { MapOptions } from "../options.ts";
-import { jobSeedOf } from "../plan/inputs.ts";
 import { SEGMENT_SECONDS } from "../plan/lengths.ts";
 import { FIELDS, parseField } from "../request/fields.ts";
 import { requirePrepaid } from "../submit/pay.ts";
@@ -34,7 +33,7 @@ export function checkSteps(steps: readonly PipelineStep[], options: object): voi
 function checkStep(steps: readonly PipelineStep[], step: PipelineStep, sources: readonly number[]): void {
   if (Reflect.get(step, "budget") !== undefined) throw invalid("budget: give it to the pipeline, not to a step.");
   checkPrivateOption(step);
-  const seed = jobSeedOf(step) ?? 0;
+  const seed = step.seed ?? 0;
   if (parseField("seed", seed) === undefined) throw invalid(`seed: ${seed} is not ${FIELDS.seed.expected}.`);
   checkGroup(step.group ?? 1);
   checkReads(step.reads ?? "stdout");

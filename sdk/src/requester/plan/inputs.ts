@@ -67,17 +67,6 @@ export function toTask(input: TaskInput, program?: string): PublishedTask {
   return async () => ({ stdin: new Uint8Array(await stdin.arrayBuffer()), ...rest });
 }
 
-/** What the seeds of a job's tasks follow from. Throws `ARGUMENT_INVALID`. */
-export function jobSeedOf(options: {
-  readonly seed?: bigint | number | undefined;
-  readonly seeding?: "index" | undefined;
-}): bigint | number | "index" | undefined {
-  const { seed, seeding } = options;
-  if (seeding === undefined) return seed;
-  if (seeding === "index" && seed === undefined) return seeding;
-  throw failure("ARGUMENT_INVALID", 'seeding: the only value is "index", and it cannot be combined with `seed`.');
-}
-
 /** A task with the seed that it has at an index of a job. */
 export function seeded(
   task: PublishedTask,

@@ -4,12 +4,9 @@ import { toHex } from "@conun/vm";
 import { keccak } from "@conun/vm/internal";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
-import { jobSeedOf } from "./inputs.ts";
 
 /** A chosen seed has at most 15 digits, so it can be copied by hand, and JSON and TOML keep it exactly. */
 const SEED_BYTES = 6;
-
-type SeedOptions = Parameters<typeof jobSeedOf>[0];
 
 const seedOf = (bytes: Uint8Array): bigint => BigInt(toHex(bytes.subarray(0, SEED_BYTES)));
 
@@ -22,16 +19,14 @@ export const seedOfKey = (requester: Address | undefined, key: string): bigint =
 /** The seed that the options name, or else that of their key, that of their measurement, or a new one. */
 export function chooseSeed(
   requester: Address | undefined,
-  options: SeedOptions & {
+  options: {
+    readonly seed?: JobSeed | undefined;
     readonly key?: string | undefined;
     readonly measured?: { readonly seed?: JobSeed | undefined } | undefined;
   },
 ): JobSeed {
-  const { key, measured } = options;
-  return jobSeedOf(options) ?? (key === undefined ? (measured?.seed ?? drawSeed()) : seedOfKey(requester, key));
+  const { seed, key, measured } = options;
+  return seed ?? (key === undefined ? (measured?.seed ?? drawSeed()) : seedOfKey(requester, key));
 }
-
-/** The options that name a seed. */
-export const seedOptions = (seed: JobSeed): SeedOptions => (seed === "index" ? { seeding: seed } : { seed });
 
 export const isSameSeed = (a: JobSeed | undefined, b: JobSeed | undefined): boolean => String(a) === String(b);

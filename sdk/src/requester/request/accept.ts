@@ -48,7 +48,6 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   resolver: true,
   retries: true,
   seed: true,
-  seeding: true,
   signal: true,
   stream: true,
   taskCount: true,

@@ -43,7 +43,7 @@ export function toOptions(request: JobRequest): MapOptions {
     ...(request.pool !== undefined && { pool: request.pool }),
     ...(request.private === true && { private: true }),
     ...(request.keeper === false && { keeper: false }),
-    ...(seed !== undefined && (seed === "index" ? { seeding: seed } : { seed })),
+    ...(seed !== undefined && { seed }),
     ...(Object.values(segments).some((value) => value !== undefined) && { checkpoints: segments }),
     ...(request.checkpoints === false && { checkpoints: false as const }),
     ...(request.tolerance !== undefined && { tolerance: request.tolerance }),

@@ -59,13 +59,11 @@ export const STEPS: ValueType<bigint> = {
   parse: (text) => (/^\d+$/.test(text) ? BigInt(text) : undefined),
 };
 
+/** A request gets the seed `index` only from a stored job or results folder. */
 export const SEED: ValueType<bigint | "index"> = {
   kind: "id",
-  expected: "a whole number from 0 to 2^256 - 1, or `index`",
-  parse: (text) => {
-    if (text === "index") return text;
-    return /^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n ? BigInt(text) : undefined;
-  },
+  expected: "a whole number from 0 to 2^256 - 1",
+  parse: (text) => (/^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n ? BigInt(text) : undefined),
 };
 
 export const ADDRESS: ValueType<Address> = {

@@ -21,8 +21,8 @@ import type { Storages } from "../../storage/storages.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
-import { jobSeedOf, type TaskInputs, toTask } from "../plan/inputs.ts";
-import { seedOfKey, seedOptions } from "../plan/job-seed.ts";
+import { type TaskInputs, toTask } from "../plan/inputs.ts";
+import { seedOfKey } from "../plan/job-seed.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { isSameProgram } from "../plan/segments.ts";
 import { saltOf } from "../track/salt.ts";
@@ -134,7 +134,7 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
   await othersMined(client, account, signal);
 }
 
-type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "key" | "signal">;
+type WorkOptions = Pick<MapOptions, "seed" | "key" | "signal">;
 
 /** See `Conun.isSameWork`. @param storages Needed only for a private job. */
 export async function isSameWork(
@@ -147,8 +147,7 @@ export async function isSameWork(
     ? await (await import("../../private/index.ts")).openOwnJob(client, storages(), { spec, hint }, options.signal)
     : undefined;
   if (!(await isSameProgram(opened?.plainSpec ?? spec, program))) return false;
-  const seeded =
-    jobSeedOf(options) === undefined && seed !== undefined ? { ...options, ...seedOptions(seed) } : options;
+  const seeded = { ...options, seed: options.seed ?? seed };
   return (await seedingOf(spec, program, inputs, seeded, opened)) !== undefined;
 }
 
@@ -163,8 +162,7 @@ export async function seedingOf(
   options: WorkOptions,
   opened?: PrivateJob,
 ): Promise<JobSeed | undefined> {
-  const { key, signal } = options;
-  const jobSeed = jobSeedOf(options);
+  const { seed: jobSeed, key, signal } = options;
   const taskCount = Number(spec.taskCount);
   const form = (seeding: JobSeed, unnamed: readonly string[]) => {
     return { seeding, unnamed, tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }) };

@@ -7,7 +7,6 @@ import { describeProgram } from "../../runtimes/describe.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
 import type { MapOptions } from "../options.ts";
-import { jobSeedOf } from "../plan/inputs.ts";
 import { isSameSeed } from "../plan/job-seed.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 
@@ -53,7 +52,7 @@ export async function checkpointOf(
   const { checkpoint, private: isPrivate, key } = options;
   if (typeof checkpoint === "function" && isPrivate === true) return undefined;
   const found = typeof checkpoint === "function" ? await checkpoint(programName, seed) : checkpoint;
-  const hasSeed = (jobSeedOf(options) ?? key) !== undefined || isSameSeed(found?.seed, seed);
+  const hasSeed = (options.seed ?? key) !== undefined || isSameSeed(found?.seed, seed);
   if (found === undefined || (isPrivate !== true && hasSeed)) return found;
   return { chunkTasks: found.chunkTasks, stored: new Map(), onChunk: () => undefined };
 }

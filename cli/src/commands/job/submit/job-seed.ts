@@ -1,6 +1,6 @@
 /** Decides the seed of the job that a command posts or comes back to. */
 import type { LoadedProgram } from "@conun/sdk";
-import { seedOfKey, seedOptions } from "@conun/sdk/internal/request";
+import { seedOfKey } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
@@ -44,7 +44,7 @@ async function seedOfKeyedJob(
   if (seed !== undefined) return parseSeed(seed);
   if (command !== undefined) return parseSeed(command.seed ?? "0");
   for (const one of [seedOfKey(conun.address, key), "index"] as const) {
-    if (await conun.isSameWork(job, program, inputs.read(), { ...seedOptions(one), signal })) return one;
+    if (await conun.isSameWork(job, program, inputs.read(), { seed: one, signal })) return one;
   }
   return 0n;
 }
