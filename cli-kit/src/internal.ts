@@ -45,7 +45,6 @@ export {
   actions,
   commandLine,
   everyCommand,
-  HELP,
   quietUsage,
   runProgram,
   untilAborted,

@@ -1,6 +1,6 @@
 import { type ConunError, exitCode, exitCodeOf } from "@conun/sdk";
 import { useProxy } from "@conun/sdk/node";
-import { type Command, CommanderError, Help, type HelpConfiguration } from "commander";
+import { type Command, CommanderError, type HelpConfiguration } from "commander";
 import type { commandErrors } from "./errors.ts";
 import { processOutput } from "./output.ts";
 import { requireCompleteStdout, watchStdout } from "./stdout.ts";
@@ -69,12 +69,8 @@ export function quietUsage(program: Command): void {
   for (const command of everyCommand(program)) command.configureOutput({ writeErr: () => undefined });
 }
 
-/** How help is laid out. Further names of a command are its former ones, and are not shown. */
-export const HELP: HelpConfiguration = {
-  showGlobalOptions: true,
-  subcommandTerm: (command) => Help.prototype.subcommandTerm(command).replace(/\|\S+/, ""),
-  commandUsage: (command) => Help.prototype.commandUsage(command).replace(/\|\S+/, ""),
-};
+/** How help is laid out. */
+const HELP: HelpConfiguration = { showGlobalOptions: true };
 
 /** The root of a program. Its commands inherit how help looks, and that they throw where commander would end the process. */
 export function commandLine(name: string, description: string, version: string): Command {

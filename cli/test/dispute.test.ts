@@ -117,7 +117,7 @@ describe("conun audit-job and conun dispute", function () {
 
   it("a chunk that is demanded is written once it is shown", async () => {
     const { ref, tree, leaves, tasks, spec } = right;
-    const args = ["dispute", "demand", ref.jobId, "--batch", "0", "--position", "1"];
+    const args = ["dispute", "request", ref.jobId, "--batch", "0", "--position", "1"];
     const priced = await run(...args, "--dry-run");
     expect(BigInt(priced.json.payment as string) > 0n, priced.stderr).to.equal(true);
     const file = folder.path("chunk");
@@ -138,7 +138,7 @@ describe("conun audit-job and conun dispute", function () {
     // It stands on the chain: nobody is asked, or paid, again.
     const again = await run(...args);
     expect(again.json, again.stderr).to.include({ kind: "chunk", data: toHex(output) });
-    expect((await run("dispute", "demand", ref.jobId, "--batch", "9", "--yes")).stderr).to.include(
+    expect((await run("dispute", "request", ref.jobId, "--batch", "9", "--yes")).stderr).to.include(
       "no revealed result",
     );
   });

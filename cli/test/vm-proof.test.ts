@@ -57,13 +57,13 @@ describe("conun vm prove, verify", function () {
     expect(stdout).to.match(/place +_start at 0x[0-9a-f]+\n/);
   });
 
-  it("verify --tape: also one that was made when a program without arguments did not find its name", async () => {
+  it("verify --proof: also one that was made when a program without arguments did not find its name", async () => {
     const options = { steps: 1e10, pages: 16_384, maxOutput: 2 ** 24, step: 500, nameless: true };
     const context = { signal: new AbortController().signal } as Context;
     const { bytes, before } = await provenStep(context, PRIMES, Buffer.from("1000\n"), options);
     expect(toHex(before)).to.not.equal((await json("state", "--step", "500")).stateRoot);
     await writeFile(folder.path("old.tape"), bytes);
-    const found = await json("verify", "--step", "500", "--tape", folder.path("old.tape"), "--dry-run", ...network());
+    const found = await json("verify", "--step", "500", "--proof", folder.path("old.tape"), "--dry-run", ...network());
     expect(found).to.include({ ok: true, agrees: true, stateBefore: toHex(before) });
   });
 
@@ -96,11 +96,11 @@ describe("conun vm prove, verify", function () {
     expect(dry).to.include({ agrees: true }).and.to.not.have.any.keys("gasUsed", "transaction");
   });
 
-  it("verify --tape: a tape from elsewhere, as bytes or text; a wrong one is refused", async () => {
+  it("verify --proof: a tape from elsewhere, as bytes or text; a wrong one is refused", async () => {
     const { tape } = await json("prove", "--step", "500", "--out", folder.path("tape"));
     await writeFile(folder.path("text"), `${tape}\n`);
     for (const name of ["tape", "text"]) {
-      const found = await json("verify", "--step", "500", "--tape", folder.path(name), ...network());
+      const found = await json("verify", "--step", "500", "--proof", folder.path(name), ...network());
       expect(found).to.include({ agrees: true, tape, tapeBytes: (tape.length - 2) / 2 });
     }
     const bad = toBytes(tape);
@@ -112,12 +112,14 @@ describe("conun vm prove, verify", function () {
       ["0x123\n", /odd number of hexadecimal digits: 3\./],
     ] as const) {
       await writeFile(folder.path("bad"), content);
-      const { code, stdout, stderr } = await ended("verify", "--step=500", "--tape", folder.path("bad"), ...network());
+      const { code, stdout, stderr } = await ended("verify", "--step=500", "--proof", folder.path("bad"), ...network());
       expect(stderr).to.match(message);
       expect([code, stdout]).to.deep.equal([exitCode.usage, ""]);
     }
-    expect((await ended("verify", "--step=1", "--tape", folder.path("none"), ...network())).stderr).to.match(/be read/);
-    const later = await ended("verify", "--step", "501", "--tape", folder.path("tape"), ...network());
+    expect((await ended("verify", "--step=1", "--proof", folder.path("none"), ...network())).stderr).to.match(
+      /be read/,
+    );
+    const later = await ended("verify", "--step", "501", "--proof", folder.path("tape"), ...network());
     expect(later.stderr).to.match(/STATE_UNKNOWN[\s\S]*is damaged/);
   });
 

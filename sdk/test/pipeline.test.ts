@@ -121,8 +121,7 @@ describe("the steps of a pipeline", () => {
   it("have another key only for settings that change results or privacy", async () => {
     const jobs = { "k > a 1": {}, "k > a 1 > b 1": {} };
     const keyWith = async (settings) =>
-      (await place(jobs, { program: "a" }, { program: "b", seed: 0, ...settings }))[1]
-        .key;
+      (await place(jobs, { program: "a" }, { program: "b", seed: 0, ...settings }))[1].key;
     const same = { pool: 1, private: false, reads: "stdout", seed: 0n, prepaid: true, checkpoints: {}, tolerance: 0 };
     expect(await keyWith(same)).to.equal("k > a 1 > b 1");
     const others = [{ pool: 1, private: true }, { reads: "/out/a" }, { seed: 7 }];

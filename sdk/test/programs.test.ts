@@ -165,8 +165,7 @@ describe("programs of scripts and files", function () {
     const text =
       "let depth = 0; const down = () => { depth++; down(); }; try { down(); } catch { console.log(depth > 2000); }";
     const { bytes, name } = await buildProgram(text, { language: "javascript" });
-    // As a caller of an earlier release could build it.
-    const loaded = await loadProgram({ bytes, name, pinned: pin(bytes), id: pin(bytes).id }, undefined);
+    const loaded = await loadProgram({ bytes, name }, undefined);
     expect(await new Measuring(loaded, {}).first([EMPTY_TASK])).to.equal(undefined);
     const local = new LocalRuntime();
     const measured = await new Measuring(loaded, {}, local).first([EMPTY_TASK]).finally(() => local.stop());

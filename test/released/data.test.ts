@@ -119,6 +119,7 @@ for (const fixture of fixturesWith<Facts>("work")) {
       const files = readdirSync(join(recorded.folder, "worker", "data", "worker"));
       const begunAnew = files.filter((name) => /\.[0-9a-f]{8}\.backup$/.test(name));
       expect(begunAnew, "the journal is gone on with").to.be.empty;
+      expect(worker.log.includes("the worker takes no new work")).to.equal(OUTDATED.includes(fixture.commit));
     });
 
     it("who challenged what is right goes on with the game, and loses it", async () => {
@@ -170,7 +171,6 @@ for (const fixture of fixturesWith<Facts>("work")) {
       expect(code, log).to.equal(2);
       expect(log).to.include("MARKET_OUTDATED").and.include("conun network upgrade");
       expect([await blocks(), await conun.balance()]).to.deep.equal(before);
-      expect(recorded.logs).to.include("the worker takes no new work");
     });
   });
 }

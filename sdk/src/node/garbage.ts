@@ -11,14 +11,7 @@ let collect = globalThis.gc;
 let uncollected = 0;
 let transfer: { bytes: number; readonly end: NodeJS.Timeout } | undefined;
 
-/** Not `NodeJS.GCOptions`, which the older Node types of the SDK's users lack. */
-interface CollectionOptions {
-  readonly type: "major" | "minor";
-  readonly execution: "sync";
-  readonly flavor?: "last-resort";
-}
-
-export function collectGarbage(options: CollectionOptions): void {
+export function collectGarbage(options: NodeJS.GCOptions): void {
   if (collect === undefined) {
     setFlagsFromString("--expose-gc");
     collect = runInNewContext("globalThis.gc") as NodeJS.GCFunction | undefined;

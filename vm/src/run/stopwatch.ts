@@ -1,10 +1,10 @@
 type Usage = () => { readonly user: number; readonly system: number };
 
-const host = (globalThis as { process?: { threadCpuUsage?: Usage; cpuUsage?: Usage } }).process;
+const host = (globalThis as { process?: { threadCpuUsage?: Usage } }).process;
 
-/** Microseconds of CPU time: of this thread, in older versions of Node of the process. Undefined in browsers. */
+/** Microseconds of CPU time of this thread. Undefined in browsers. */
 function cpuTime(): number | undefined {
-  const usage = host?.threadCpuUsage?.() ?? host?.cpuUsage?.();
+  const usage = host?.threadCpuUsage?.();
   return usage && usage.user + usage.system;
 }
 

@@ -262,7 +262,7 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .option("--votes <con>", "amount for quorum jobs (default: half, if both signatures are given)")
     .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeAuthorise));
-  owner(stake.command("allocate").alias("allot"))
+  owner(stake.command("allocate"))
     .description("change an operator's allocation")
     .argument("<operator>", "its address")
     .argument("<con>", "amount")

@@ -30,7 +30,7 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
     .requiredOption("--position <n>", "position in the batch, from 0", whole(0, 2 ** 32 - 1))
     .option("--force", "challenge even if this machine computes the same result")
     .action(act(async () => (await import("./open.ts")).openDisputeCommand));
-  slotted(dispute.command("request").alias("demand"))
+  slotted(dispute.command("request"))
     .description(
       "pay to have 4096 bytes of an output, an input or the code published; a worker that fails to publish is refuted",
     )

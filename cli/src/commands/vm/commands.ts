@@ -1,5 +1,5 @@
 import type { Actions } from "@conun/cli-kit/internal";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
 import { addSourceOptions, PROGRAM } from "../program/source.ts";
@@ -39,6 +39,5 @@ export function addVmCommands(program: Command, act: Actions<Context>): void {
   add("verify", "execute a step on the one-step verifier contract, and compare the result with the interpreter's")
     .requiredOption("--step <n>", "machine step, from 0", whole(0, MAX_COUNT))
     .option("--proof <file>", "file with the one-step proof (default: generate it)")
-    .addOption(new Option("--tape <file>", "the same as --proof").hideHelp())
     .action(act(async () => (await import("./verify.ts")).vmVerifyCommand));
 }

@@ -11,15 +11,13 @@ import { type ProvenStep, proofText, provenStep, type StepOptions, stepFields, s
 export interface VerifyOptions extends StepOptions {
   /** File with the step proof; made here if left out. */
   readonly proof?: string;
-  /** The former name of `proof`. */
-  readonly tape?: string;
 }
 
 /** `conun vm verify PROGRAM --step N`: lets the contract of a network carry out one step, and compares. */
 export async function vmVerifyCommand(
   context: Context,
   path: string,
-  { tape, proof: file = tape, ...options }: VerifyOptions,
+  { proof: file, ...options }: VerifyOptions,
 ): Promise<void> {
   const given = file === undefined ? undefined : await readProof(file);
   const stdin = await readInput(context.signal, options.input);

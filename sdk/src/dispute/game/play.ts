@@ -147,9 +147,7 @@ export type Rest =
   /** At today's gas price it costs more than it saves. */
   | "dear"
   /** The funds do not reach. */
-  | "poor"
-  /** No player says this: it stays for callers that name it. */
-  | "others";
+  | "poor";
 
 /** What to do now. */
 export interface Play {

@@ -37,7 +37,7 @@ export function withDateCheck(
 ): Measurer {
   // The Python client compares its tasks with native calls, which know the real date.
   const isExempt = options.trial === false || loaded.name === PYTHON_CLIENT.script || isClockless(loaded.bytes);
-  const program = isExempt || !loaded.traits.isDeterministic ? undefined : withMovableClock(loaded.pinned);
+  const program = isExempt || loaded.pinned === undefined ? undefined : withMovableClock(loaded.pinned);
   return program === undefined ? measurer : new DateCheck(measurer, program, options, runtime, erasAt(now));
 }
 

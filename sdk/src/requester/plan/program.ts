@@ -29,8 +29,8 @@ export type ProgramLoader = (place: string, signal?: AbortSignal) => Promise<Uin
 /** A program as it was given, and as the machine runs it. */
 export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "publish"> {
   readonly bytes: Uint8Array;
-  /** Only a deterministic program has one; reading it of another throws. */
-  readonly pinned: PinnedProgram;
+  /** Only a deterministic program has one. */
+  readonly pinned?: PinnedProgram;
   readonly id: ProgramId;
   /** @internal Set if tasks have input files on this machine: uploads those that a job needs. */
   readonly uploadFiles?: (storage: Storage, files: readonly StoredFile[], signal?: AbortSignal) => Promise<void>;
@@ -52,11 +52,10 @@ export async function loadProgram(
   loader: ProgramLoader | undefined,
   signal?: AbortSignal,
 ): Promise<LoadedProgram> {
-  // Released callers may have built one themselves, without traits.
-  if (isLoaded(program)) return program.traits ? program : { ...describeProgram(program.bytes), ...program };
+  if (isLoaded(program)) return program;
   const { bytes, name, publish } = await bytesOf(program, loader, signal);
   const { id, ...described } = describeProgram(bytes);
-  if (id !== undefined) return withoutPinned({ ...described, bytes, id, name, ...(publish && { publish }) });
+  if (id !== undefined) return { ...described, bytes, id, name, ...(publish && { publish }) };
   const pinned = await pinAnew(bytes).catch((error: unknown) => {
     if (!(error instanceof ProgramRefused)) throw error;
     throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });
@@ -64,15 +63,7 @@ export async function loadProgram(
   return { ...described, bytes, pinned, id: pinned.id, name };
 }
 
-/** Released callers read `pinned` without a check, so its type cannot become optional. */
-function withoutPinned(program: Omit<LoadedProgram, "pinned">): LoadedProgram {
-  const get = (): never => {
-    throw failure("PROGRAM_REFUSED", "A container program has no WebAssembly module.");
-  };
-  return Object.defineProperty(program, "pinned", { get }) as LoadedProgram;
-}
-
-const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "pinned" in program;
+const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "traits" in program;
 
 async function bytesOf(
   program: Program,

@@ -19,7 +19,7 @@ export interface SmallPython {
   readonly stackPages: number;
 }
 
-/** Takes the engine apart. One without a library is the Python 3.12 of earlier releases, which callers may still pass. */
+/** Takes the engine apart. One without a library is Python 3.12, for scripts that import a module which was removed since. */
 export function smallPython(engine: Uint8Array): SmallPython {
   const archive = lastCustomSection(engine, LIBRARY_SECTION);
   if (archive === undefined) {
