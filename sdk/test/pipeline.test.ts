@@ -33,7 +33,7 @@ function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: num
   return {
     asked,
     client,
-    load: async (program) => ({ id: program, traits: { isDeterministic: true } }) as never,
+    load: async (program) => ({ id: program, bytes: new Uint8Array(), traits: { isDeterministic: true } }) as never,
     find: async (key) => {
       asked.push(key);
       const found = jobs[key];

@@ -76,7 +76,7 @@ describe("an outdated market", function () {
     const before = await conun.balance();
     expect((await getJobState(earlier.client, { jobId })).spec).to.deep.equal(spec);
     await (await conun.attach(jobId)).cancel();
-    await earlier.withdraw(con("3"));
+    await earlier.withdrawPrepaid(con("3"));
     expect((await conun.balance()) - before).to.equal(con("8"));
   });
 
