@@ -60,13 +60,9 @@ for (const { commit, path, facts } of fixturesWith<TrustedLabFacts>("trustedLab"
       expect(stream.results).to.include(textAt("stream", "0.out"));
     });
 
-    it("reuses the results folders without a job", async () => {
+    it("reuses the results folder of a WebAssembly program without a job", async () => {
       expect(await conun(laptop, ...MAP_COUNTS)).to.include({ posted: false, reused: 3 });
-      expect(await conun(laptop, ...mapImage("finished"), "--out", "finished")).to.include({
-        posted: false,
-        reused: 2,
-      });
-      expect([textAt("counts", "2.out"), textAt("finished", "1.out")]).to.deep.equal(["9592\n", "two"]);
+      expect(textAt("counts", "2.out")).to.equal("9592\n");
     });
 
     it("continues the running tasks from the checkpoints that the server has stored", async () => {
@@ -75,6 +71,11 @@ for (const { commit, path, facts } of fixturesWith<TrustedLabFacts>("trustedLab"
       expect(textAt("running", "0.out")).to.equal("first run\nsaved wait");
       await conun(laptop, "job", "get", jobs.privateRunning, "--out", "private-running");
       expect(textAt("private-running", "0.out")).to.equal("first run\nsaved wait in private");
+    });
+
+    it("keeps the results of a saved image, whose program now has an init, and computes them again", async () => {
+      expect(await conun(laptop, ...mapImage("finished"), "--out", "finished")).to.include({ tasks: 2 });
+      expect([textAt("finished", "earlier-1", "1.out"), textAt("finished", "1.out")]).to.deep.equal(["two", "two"]);
     });
 
     it("computes only a new input of a results folder", async () => {
