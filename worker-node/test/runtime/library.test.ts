@@ -118,7 +118,7 @@ describe("material of a job", () => {
       expect((await source.run(disputed, task)).steps).to.equal(steps);
 
       const recomputer = new Recomputer({ library, computer: new Computer(poolExecute(pool), 1), maxTaskSeconds: 60 });
-      const check = () => recomputer.some({ job, batch: { batch: 0n } }, [0], signal);
+      const check = () => recomputer.slice({ job, batch: { batch: 0n } }, 10n ** 9n, signal);
       await check();
       (await library.material(job, signal))[Symbol.dispose]();
       expect((await check()).steps).to.equal(steps);
