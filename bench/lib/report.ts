@@ -47,7 +47,7 @@ function currentCommit(): string {
   return `${git("rev-parse", "--short=8", "HEAD")}${changes === "" ? "" : "-dirty"}`;
 }
 
-export function conditions(): Conditions {
+function conditions(): Conditions {
   const processors = cpus();
   return {
     date: new Date().toISOString().slice(0, 10),

@@ -7,7 +7,7 @@ export const coinName = ({ exchange }: ClientDeployment): string =>
   exchange === undefined ? "of the native token" : "CON";
 
 /** Tells that the SDK has exchanged CON for a transaction. */
-export const topUpText = ({ amount }: Exchanged): string =>
+const topUpText = ({ amount }: Exchanged): string =>
   `About ${roughCon(amount)} are set aside for gas, and more when needed; \`conun wallet exchange back\` returns what is left of it.`;
 
 /** Reports only the first exchange: a small balance is exchanged bit by bit, before several transactions. */

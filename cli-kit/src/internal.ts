@@ -3,7 +3,7 @@
 export { count, moneyText, roughAmount, roughCon, roughly, toNumber } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { unpackedAsset } from "./assets.ts";
-export { coinName, noteFirstTopUp, topUpText } from "./coins.ts";
+export { coinName, noteFirstTopUp } from "./coins.ts";
 export {
   type Environment,
   listOf,
@@ -17,7 +17,7 @@ export { commandErrors, configInvalid, errorsOf, Farewell, withHint, writeFailur
 export { addExamples } from "./examples.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";
 export { type AppFile, readApp } from "./http/app-files.ts";
-export { isAskedAsOwn, isIn, isOwn } from "./http/loopback.ts";
+export { isIn, isOwn } from "./http/loopback.ts";
 export { cloneRelease, releasedIn } from "./http/release-files.ts";
 export { listenerOf, reply, serveRoutes } from "./http/routes.ts";
 export { appFiles, placeOf, type ServeAppOptions, serveApp } from "./http/serve-app.ts";

@@ -118,7 +118,7 @@ export const cliErrors = {
   },
 } as const satisfies ErrorTable;
 
-export class CliError extends ConunError {}
+class CliError extends ConunError {}
 
 /** Makes one of the command line's own errors: exit code and hint come from the table. */
 export const cliError = errorsOf(cliErrors, CliError);

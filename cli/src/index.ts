@@ -1,4 +1,3 @@
-export { type Config, loadConfig } from "./config.ts";
-export { CliError, cliErrors } from "./errors.ts";
+export { cliErrors } from "./errors.ts";
 export { createProgram } from "./program.ts";
-export { type RunOptions, run } from "./run.ts";
+export { run } from "./run.ts";

@@ -13,7 +13,7 @@ import type { Comparison } from "./differences.ts";
 
 type Key = (typeof CONTRACT_KEYS)[number];
 
-export const CONTRACT_NAMES: Readonly<Record<Key, string>> = {
+const CONTRACT_NAMES: Readonly<Record<Key, string>> = {
   token: "ConunToken",
   seed: "BlockHashSeed",
   timelock: "ConunTimelock",

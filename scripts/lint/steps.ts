@@ -54,6 +54,8 @@ const layers: Step = {
   check: async () => [...coreProblems(), ...layerProblems(), ...cycleProblems()].join("\n"),
 };
 
+const unused: Step = { name: "knip", check: () => tool("knip", ["--no-progress", "--no-config-hints"]) };
+
 /** What decides the checks of the Solidity, which take two thirds of the time: the sources, the settings and the tools. */
 const solidityInputs = (): string[] => [
   ...solidity("contracts/**/*.sol"),
@@ -69,4 +71,5 @@ export const STEPS: readonly Step[] = [
   remembered(contracts, solidityInputs),
   packages,
   layers,
+  unused,
 ];

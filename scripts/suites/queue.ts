@@ -49,7 +49,7 @@ export function runQueue<T>(
 }
 
 /** Returns a function that tells whether at least `cores` were idle, on average, since its last call. */
-export function idleCpuProbe(cores: number): () => boolean {
+function idleCpuProbe(cores: number): () => boolean {
   const sample = (): readonly [number, number] => [cpus().reduce((sum, { times }) => sum + times.idle, 0), Date.now()];
   let last = sample();
   return () => {

@@ -5,7 +5,7 @@ import { add, broken, type Outcome } from "./outcome.ts";
 const CPYTHON_SKIPS = existsSync("/usr/lib/python3.11/test/test_concurrent_futures.py") ? 0 : 1;
 
 /** How many tests of a file may be skipped in CI, and why. Any other skip means that a tool is missing. */
-export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
+const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
   // Not every user or container may mount a small disk.
   "storage-node/test/files.test.ts": 2,
   // It checks what root does.

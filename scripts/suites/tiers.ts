@@ -12,7 +12,7 @@ export const SMOKE: readonly string[] = ["test/scenarios/commands.test.ts", "tes
 const CONTRACT_TESTS = /^test\/(solidity|contracts|onchain|economics|adversary)\//;
 
 /** Modules that start a chain, a server, a container or one of our commands. */
-export const SERVICES: readonly string[] = [
+const SERVICES: readonly string[] = [
   "@conun/storage-node",
   "cli/src/local/anvil.ts",
   "cli/src/local/market.ts",
@@ -24,7 +24,7 @@ export const SERVICES: readonly string[] = [
 ];
 
 /** Integration tests that import no service: they need a chain, compiler, script engine, desktop service or built app. */
-export const EXTERNAL_TOOLS: readonly string[] = [
+const EXTERNAL_TOOLS: readonly string[] = [
   "cli/test/chain.test.ts",
   "cli/test/engines.test.ts",
   "cli/test/founding.test.ts",
@@ -51,10 +51,10 @@ const SLOW: readonly string[] = [
 ];
 
 /** Modules that start a browser, or geth and CometBFT. */
-export const END_TO_END: readonly string[] = ["test/lib/browsers.ts", "network-node/test/lib/network.ts"];
+const END_TO_END: readonly string[] = ["test/lib/browsers.ts", "network-node/test/lib/network.ts"];
 
 /** Files that repeat at volume, or for every case, what another tier checks once. */
-export const SOAK: readonly string[] = [
+const SOAK: readonly string[] = [
   "cli/test/million.heavy.test.ts",
   "examples/test/ffmpeg.heavy.test.ts",
   "examples/test/pytorch.heavy.test.ts",

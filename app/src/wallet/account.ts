@@ -1,7 +1,7 @@
 import type { Conun } from "@conun/sdk";
 import { Closed, connection } from "./connection.ts";
 
-export { type Account, account, Closed } from "./connection.ts";
+export { account, Closed } from "./connection.ts";
 
 // What the reader changes in the browser's wallet counts at once, from the first page on. A wallet that does not answer now
 // is asked again before it signs.

@@ -33,7 +33,7 @@ export function labPlan(plan: PoolPlan, names: Names): string {
 }
 
 /** An amount after its bound, such as "up to". An amount too small to show is a bound itself. */
-export function usageText(wei: bigint, bound: string): string {
+function usageText(wei: bigint, bound: string): string {
   const hours = LAB_WORDS.amount(wei);
   return hours.startsWith("less") ? (bound === "at least" ? "not known yet" : hours) : `${bound} ${hours}`;
 }

@@ -4,7 +4,7 @@ import { noteStreamed } from "@conun/sdk/internal/node";
 import type { Usage } from "./usage.ts";
 
 /** Connections to the parts of this member. One that rests is closed before geth would close it. */
-export const agent = new Agent({ keepAlive: true, timeout: 60_000 });
+const agent = new Agent({ keepAlive: true, timeout: 60_000 });
 
 type Payer = Pick<Usage, "client" | "transfer">;
 

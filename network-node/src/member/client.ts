@@ -36,7 +36,7 @@ export const actAsFolder = (folder: MemberFolder): void => authenticate(folder, 
  * Where a member's commands find the chain: at its own node, then at the others that it knew last. A node that is not a
  * validator has no peers to pass transactions to, so it uses only the others.
  */
-export function endpointsOf(folder: MemberFolder): string[] {
+function endpointsOf(folder: MemberFolder): string[] {
   const own = accountOf(folder.keys);
   const { seats } = new Roster(folder);
   const others = seats

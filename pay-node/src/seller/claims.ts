@@ -18,7 +18,7 @@ const IDLE_MS = 30 * DAY_MS;
 const claimable = ({ chargedCumulativeAmount, balance }: Channel): bigint =>
   min(BigInt(chargedCumulativeAmount), BigInt(balance));
 /** What a channel owes and holds, and is not claimed yet. */
-export const unclaimed = (channel: Channel): bigint => claimable(channel) - BigInt(channel.totalClaimed);
+const unclaimed = (channel: Channel): bigint => claimable(channel) - BigInt(channel.totalClaimed);
 
 /** Brings what channels owe into the seller's account. One of its functions runs at a time. */
 export class Claims {

@@ -24,8 +24,6 @@ export interface GameSolvency {
   readonly delta: bigint;
 }
 
-export type GameSolvencyParameters = ResolverRead;
-
 const READS_AT_ONCE = 16;
 
 /**

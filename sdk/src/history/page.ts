@@ -20,7 +20,7 @@ export interface Paging {
 const MOST = 1000;
 
 /** Entries of a page. Throws `ARGUMENT_INVALID`. */
-export function sizeOf({ first = 100 }: Paging): number {
+function sizeOf({ first = 100 }: Paging): number {
   if (Number.isInteger(first) && first >= 1 && first <= MOST) return first;
   throw failure("ARGUMENT_INVALID", `first: ${first} is not a whole number from 1 to ${MOST}.`);
 }

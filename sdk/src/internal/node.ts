@@ -15,7 +15,6 @@ export {
   hasStoredOutput,
   isLost,
   type StoredFolder,
-  type StoredOutput,
   streamingComparers,
   UNDELIVERED,
 } from "../files/stored-output.ts";

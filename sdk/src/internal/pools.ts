@@ -135,7 +135,6 @@ export {
 export {
   LOAD_HISTORY_SECONDS,
   type LoadHistory,
-  type LoadSample,
   loadIn,
   type MachineLoad,
 } from "../storage/service/machine-load.ts";

@@ -58,7 +58,11 @@ type WithContainer<T> = T & ContainerOptions;
 /** How to connect from Node. */
 export type NodeConnectOptions = RpcOptions | NetworkConnectOptions;
 
-/** Reads programs that are named by a path or a `file:` address; scripts become programs. */
+/**
+ * Reads programs that are named by a path or a `file:` address; scripts become programs.
+ *
+ * @public
+ */
 export const fileLoader: ProgramLoader = async (place, signal) => (await buildProgram(place, { signal })).bytes;
 
 /** The requester's way in, with files, named networks, and a funded account on the local chain. */

@@ -27,10 +27,10 @@ export type { Payment } from "./purse/book.ts";
 export { type NewPurseOptions, type PayOptions, Purse, type PurseOptions, type PurseStatus } from "./purse/purse.ts";
 export { findPurses, type Withdrawal, withdrawPurse } from "./purse/withdraw.ts";
 export { MemoryPayStore } from "./store/store.ts";
+export type { DoorOptions } from "./tickets/door.ts";
 export {
   type Admission,
   Door,
-  type DoorOptions,
   type RefundedTickets,
   readTicket,
   signTicket,

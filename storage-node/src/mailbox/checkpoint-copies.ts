@@ -7,7 +7,7 @@ import * as z from "zod/mini";
 import type { JobFiles } from "../files/job-files.ts";
 
 /** After its last write. */
-export const KEPT_MS = { complete: 14 * 86_400_000, partial: 600_000 } as const;
+const KEPT_MS = { complete: 14 * 86_400_000, partial: 600_000 } as const;
 /** What a copy counts for besides its bytes, so that tiny ones cannot fill the memory. */
 const OVERHEAD_BYTES = 65_536;
 

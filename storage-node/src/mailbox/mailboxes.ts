@@ -18,7 +18,7 @@ import { GRACE_SECONDS, LeaseBook, type Leased } from "./lease-book.ts";
 import { Queue } from "./queue.ts";
 
 /** Mailboxes at a time, and the seconds without a report after which one is forgotten. */
-export const MAILBOXES = { most: 4_096, idleSeconds: 120 } as const;
+const MAILBOXES = { most: 4_096, idleSeconds: 120 } as const;
 /** For how long a pool's list of operators admits those on it, and refuses the others. */
 const OPERATORS_SECONDS = { admits: 60, refuses: 2 } as const;
 const CHAIN_TIMEOUT_MS = 10_000;

@@ -2,7 +2,13 @@ import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as artifacts from "@conun/contracts/internal/artifacts";
-import * as today from "@conun/contracts/internal/deploy";
+import {
+  artifactOf,
+  type ConunParameters,
+  economyModule,
+  moduleFor,
+  parametersOf,
+} from "@conun/contracts/internal/deploy";
 import type { Artifact, IgnitionModule } from "@nomicfoundation/ignition-core";
 import JSON5 from "json5";
 import { compiled, folderOf } from "./commit.ts";
@@ -13,7 +19,7 @@ const NETWORK = "baseSepolia";
 export interface Code {
   /** Another one for other contracts. */
   readonly name: string;
-  readonly parameters: today.ConunParameters;
+  readonly parameters: ConunParameters;
   readonly marketModule: IgnitionModule;
   readonly economyModule: IgnitionModule;
   artifact(contractName: string): Promise<Artifact>;
@@ -21,9 +27,9 @@ export interface Code {
   abiOf(folder: string): Promise<unknown[]>;
 }
 
-type Deploying = Pick<typeof today, "moduleFor" | "economyModule">;
+type Deploying = { readonly moduleFor: typeof moduleFor; readonly economyModule: typeof economyModule };
 
-const deployed = (from: Deploying, parameters: today.ConunParameters) => ({
+const deployed = (from: Deploying, parameters: ConunParameters) => ({
   parameters,
   marketModule: from.moduleFor(parameters),
   economyModule: from.economyModule,
@@ -32,7 +38,7 @@ const deployed = (from: Deploying, parameters: today.ConunParameters) => ({
 /** The contracts of a commit; those of the working tree if none is named. */
 export async function codeOf(commit?: string): Promise<Code> {
   if (commit === undefined) {
-    const code = deployed(today, today.parametersOf[NETWORK]);
+    const code = deployed({ moduleFor, economyModule }, parametersOf[NETWORK]);
     const hash = createHash("sha256").update(JSON.stringify(code.parameters));
     // Who makes the blocks of a network of one's own is no part of the market, and neither are payments.
     const all = (Object.values(artifacts) as unknown as Artifact[]).filter(
@@ -41,13 +47,13 @@ export async function codeOf(commit?: string): Promise<Code> {
     for (const { bytecode } of all) hash.update(bytecode);
     const name = `tree-${hash.digest("hex").slice(0, 8)}`;
     const abiOf = async (part: string) => all.flatMap((one) => (one.sourceName.includes(`/${part}/`) ? one.abi : []));
-    return { ...code, name, abiOf, artifact: async (contractName) => today.artifactOf(contractName) };
+    return { ...code, name, abiOf, artifact: async (contractName) => artifactOf(contractName) };
   }
   const folder = folderOf(commit);
   const files = ["module", "economy"].map((file) => import(join(folder, `contracts/src/deploy/${file}.ts`)));
   const from = Object.assign({}, ...(await Promise.all(files))) as Deploying;
   const text = readFileSync(join(folder, `ignition/parameters/${NETWORK}.json5`), "utf8");
-  const { Conun } = JSON5.parse<{ Conun: today.ConunParameters }>(text);
+  const { Conun } = JSON5.parse<{ Conun: ConunParameters }>(text);
   const artifact = (contractName: string) => compiled(folder, contractName);
   const abiOf = async (part: string) => {
     const sources = globSync(`${folder}/contracts/${part}/*.sol`).sort();

@@ -86,7 +86,7 @@ const MIN_PART_BYTES = 4096;
 const MAX_PARTS = 256;
 
 /** Where a checkpoint of this length starts in the next input: a power of two, at least 4 KiB and 1/256 of the length. */
-export function resumeOffset(length: number): number {
+function resumeOffset(length: number): number {
   return MIN_PART_BYTES * 2 ** treeDepth(Math.ceil(length / (MIN_PART_BYTES * MAX_PARTS)));
 }
 

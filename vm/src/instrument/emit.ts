@@ -492,7 +492,7 @@ class Emitter {
 }
 
 /** The type of a metered function: fuel, and depth if it takes one, behind the parameters; fuel behind the results. */
-export function meteredType(type: FuncType, depth: boolean): FuncType {
+function meteredType(type: FuncType, depth: boolean): FuncType {
   return { params: [...type.params, I64, ...(depth ? [I64] : [])], results: [...type.results, I64] };
 }
 

@@ -1,8 +1,7 @@
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
 
-/** Values of `Shape.live`. */
-export const DEAD = 0;
+/** Values of `Shape.live`, which is 0 for dead code. */
 export const LIVE = 1;
 /** An `else` or `end` that control reaches only by branches, not from the instruction before. */
 export const JOINED = 2;

@@ -8,7 +8,7 @@ import type { Shape } from "./live.ts";
 
 /** Lanes of floats; as bits, so that a vector can be fit for both. */
 export const F32X4 = 1;
-export const F64X2 = 2;
+const F64X2 = 2;
 
 /** What gives NaNs whose bits an engine chooses, and takes any. */
 const ARITHMETIC = ["ceil", "floor", "trunc", "nearest", "sqrt", "add", "sub", "mul", "div", "min", "max"];

@@ -20,7 +20,7 @@ export const DEPTH_PASSED = 1;
 /** An indirect call: its callee waits in a local; engines check its type. */
 export const CALL_INDIRECT: number = surchargeOf(MachineOp.callIndirect);
 /** Bulk instructions: fixed part, beside the length (memory: shifted right, a step for eight bytes; tables: left). */
-export const BULK: number = surchargeOf(MachineOp.memoryCopy);
+const BULK: number = surchargeOf(MachineOp.memoryCopy);
 export const MEMORY_SHIFT = 3;
 export const TABLE_ENTRY_SHIFT = 3;
 /** A new page of memory (64 KiB), initial ones included. */
@@ -30,7 +30,7 @@ export const HOST_WORD: number = surchargeOf(MachineOp.inputWord);
 /** What ends a task: exit, trap, `unreachable`. */
 export const END_TASK = 16;
 /** `memory.grow` and `table.grow`, besides the pages. */
-export const GROW: number = surchargeOf(MachineOp.memoryGrow);
+const GROW: number = surchargeOf(MachineOp.memoryGrow);
 /** `conun_run` itself. */
 export const RUN = 32;
 

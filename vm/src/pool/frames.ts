@@ -84,10 +84,7 @@ export interface Frame {
 }
 
 /** A frame with room for `payloadBytes`; fill `payload`, send `frame`. */
-export function newFrame(
-  kind: number,
-  payloadBytes: number,
-): { readonly frame: Uint8Array; readonly payload: Uint8Array } {
+function newFrame(kind: number, payloadBytes: number): { readonly frame: Uint8Array; readonly payload: Uint8Array } {
   const frame = new Uint8Array(HEADER_BYTES + payloadBytes);
   viewOf(frame).setUint32(0, payloadBytes, true);
   frame[4] = kind;

@@ -1,4 +1,4 @@
-import { concat, equalBytes } from "../formats/bytes.ts";
+import { concat } from "../formats/bytes.ts";
 import { reduceLevels } from "../hash/bulk.ts";
 import { keccak } from "../hash/keccak.ts";
 
@@ -103,17 +103,4 @@ export function foldPath(node: Uint8Array, index: number, path: readonly Uint8Ar
     at = Math.floor(at / 2);
   }
   return current;
-}
-
-/** Whether `path` leads from `node` at `index` to `top` in a tree of exactly `depth` levels. */
-export function verifyPath(
-  top: Uint8Array,
-  depth: number,
-  index: number,
-  node: Uint8Array,
-  path: readonly Uint8Array[],
-): boolean {
-  if (!Number.isSafeInteger(index) || index < 0 || index >= 2 ** depth || path.length !== depth) return false;
-  if (node.length !== 32 || path.some((sibling) => sibling.length !== 32)) return false;
-  return equalBytes(foldPath(node, index, path), top);
 }

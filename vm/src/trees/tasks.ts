@@ -10,7 +10,7 @@ export interface TasksShape {
 }
 
 /** Depth of one chunk's subtree: that of the whole tree if there is only one chunk. */
-export function chunkDepth({ taskCount, chunkTasks }: TasksShape): number {
+function chunkDepth({ taskCount, chunkTasks }: TasksShape): number {
   return treeDepth(Math.min(taskCount, chunkTasks));
 }
 

@@ -33,7 +33,7 @@ import {
 import { isVector, type VectorOp, vectorOp } from "./vectors.ts";
 
 /** Type of an operand in unreachable code. */
-export const UNKNOWN = 0;
+const UNKNOWN = 0;
 
 /** What a block opened: its opcode, types, and the operand stack's height below it. */
 export interface Frame {

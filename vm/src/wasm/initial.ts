@@ -11,7 +11,7 @@ export type Initial = Pick<Module, "memories" | "globals" | "data">;
 export const isVariable = ({ type, init }: Global): boolean => type.mutable && init.kind === "const";
 
 /** The contents of a global section, whose first numbers begin as `globals` say. */
-export function withVariables(section: Uint8Array, globals: readonly Global[]): Uint8Array {
+function withVariables(section: Uint8Array, globals: readonly Global[]): Uint8Array {
   const out = new Writer(section.length + 64);
   const begun = (section.length === 0 ? globals : decodeGlobals(section)).map((global, index) => {
     const other = globals[index];

@@ -9,7 +9,7 @@ const MOST_BLOCKS = 170;
 const MOST_FEES = 40;
 
 /** Some of many, at even distances, the first and the last among them. */
-export function evenly<T>(all: readonly T[], most: number): readonly T[] {
+function evenly<T>(all: readonly T[], most: number): readonly T[] {
   if (all.length <= most) return all;
   return Array.from({ length: most }, (_, i) => all[Math.round((i * (all.length - 1)) / (most - 1))] as T);
 }

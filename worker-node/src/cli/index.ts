@@ -1,5 +1,5 @@
 /** The parts of the worker that `conun` uses. */
-export { isNear } from "../phones/address.ts";
+
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
 export { moveStake, planStakeMove } from "./move-stake.ts";
 export { deposit, employ, raiseCap } from "./stake.ts";

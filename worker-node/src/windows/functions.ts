@@ -57,7 +57,7 @@ export function systemFunction<Result = number>(library: string, declaration: st
 const moveMemory = systemFunction("ntdll", "void RtlMoveMemory(void *to, intptr_t from, size_t bytes)");
 
 /** A copy of memory that Windows has allocated. */
-export function memoryAt(address: Handle, bytes: number): Buffer {
+function memoryAt(address: Handle, bytes: number): Buffer {
   const copy = Buffer.alloc(bytes);
   moveMemory(copy, address, bytes);
   return copy;

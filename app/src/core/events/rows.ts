@@ -39,7 +39,7 @@ export const plainSentence = (event: Happening, wording: Wording): string =>
   );
 
 /** `2026-12-22 02:10:33`, in universal time: spreadsheets know it for a date. */
-export const stamp = (time: number): string => new Date(time * 1000).toISOString().slice(0, 19).replace("T", " ");
+const stamp = (time: number): string => new Date(time * 1000).toISOString().slice(0, 19).replace("T", " ");
 
 /**
  * An event as a row of a table: time, sentence, amount of CON, job, transaction, block, contract, name. The amount is that

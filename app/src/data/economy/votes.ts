@@ -107,7 +107,7 @@ async function fromChain(signal: AbortSignal): Promise<readonly Proposed[] | und
 }
 
 /** All numbers that votes can change, as they are now. */
-export async function readRules(client: Client, signal: AbortSignal): Promise<Rules> {
+async function readRules(client: Client, signal: AbortSignal): Promise<Rules> {
   const { getTerms, readContract } = await import("@conun/sdk");
   const { deployment } = client;
   const ask = <T>(contract: "splitter" | "research" | "governor" | "timelock", read: () => Promise<T>) =>

@@ -20,7 +20,7 @@ export interface Scene {
 }
 
 /** Columns that have moved out of sight on the left. */
-export const hidden = ({ layout, working }: Pick<Scene, "layout" | "working">): number =>
+const hidden = ({ layout, working }: Pick<Scene, "layout" | "working">): number =>
   Math.max(0, layout.width + Math.ceil(working / layout.rows) - layout.columns);
 
 /** Draws the market as it is at a moment; returns whether something still moves. */

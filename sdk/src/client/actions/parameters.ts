@@ -69,13 +69,6 @@ export type WriteParameters<
   Optional extends keyof ActionFields = never,
 > = WriteOptions & Fields<Needed, Optional>;
 
-/** The parameters of an action, beside the client. */
-export type ParametersOf<Action extends (client: never, parameters: never) => unknown> = NonNullable<
-  Parameters<Action>[1]
->;
-/** What an action gives. */
-export type ReturnOf<Action extends (client: never, parameters: never) => unknown> = Awaited<ReturnType<Action>>;
-
 /** The market's functions call the number of a batch `index` or `batchIndex`. */
 export const numbered = <P extends Pick<ActionFields, "batch">>(parameters: P) => ({
   ...parameters,

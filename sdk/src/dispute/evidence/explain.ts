@@ -132,7 +132,7 @@ async function entriesOf(client: Client, { events }: GameRecord, signal?: AbortS
 }
 
 /** What an event of a game says. Pure. */
-export function sentence(event: DisputeEvent): string {
+function sentence(event: DisputeEvent): string {
   switch (event.name) {
     case "PositionChallenged":
       return `${event.challenger} says that position ${event.position} of batch ${event.batch} is wrong.`;

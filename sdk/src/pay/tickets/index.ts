@@ -1,2 +1,2 @@
-export { type Admission, Door, type DoorOptions, type RefundedTickets } from "./door.ts";
-export { readTicket, signTicket, TICKET_NAME, type Ticket, ticketKeyOf } from "./ticket.ts";
+export { type Admission, Door, type RefundedTickets } from "./door.ts";
+export { readTicket, signTicket, TICKET_NAME, ticketKeyOf } from "./ticket.ts";

@@ -13,7 +13,7 @@ export type Books = Pick<TillHead, "shown" | "best" | "seen" | "last" | "stopped
 export const isEnding = ({ seen, last }: Books): boolean => last !== undefined || (seen?.endsAt ?? 0) !== 0;
 
 /** A clock that was set back by more than a day says nothing about how old a look is. */
-export const isFresh = ({ seen }: Books, now: number): boolean =>
+const isFresh = ({ seen }: Books, now: number): boolean =>
   seen !== undefined && now <= seen.at + LOOK_LASTS && now >= seen.at - DAY;
 
 /** The total up to which a guarantee is sure to be paid: the cover while the line cannot end, else what has arrived. */

@@ -55,7 +55,7 @@ export interface Schedule {
 
 export const isLive = ({ stage }: Attempt): boolean => stage === "waiting" || stage === "working";
 export const isFinal = ({ leading }: Tally<Vote>): boolean => leading.some(({ final }) => final);
-export const isContested = ({ leading }: Tally<Vote>): boolean =>
+const isContested = ({ leading }: Tally<Vote>): boolean =>
   leading.length > 0 && leading.every((vote) => vote.isContested);
 const votesOf = ({ tally }: Pick<Step, "tally">): Vote[] => [...tally.leading, ...tally.dissenting];
 

@@ -2,7 +2,7 @@ import { WasmError } from "../../wasm/error.ts";
 import { INSTRUCTION_BYTES } from "../encoding.ts";
 
 /** Code of more than 2^25 instructions is rejected, which bounds the cost of lowering. */
-export const MAX_INSTRUCTIONS = 2 ** 25;
+const MAX_INSTRUCTIONS = 2 ** 25;
 
 /** Machine code in the making: 16 bytes an instruction, and for each the place in the module that it comes from. */
 export class Assembler {

@@ -3,7 +3,7 @@ import { Flag } from "../table.ts";
 import type { Assembler } from "./assembler.ts";
 
 /** Where the value of an operand is. */
-export const Place = {
+const Place = {
   /** In the operand's own slot. */
   home: 0,
   /** In the slot of a local, unchanged since. */

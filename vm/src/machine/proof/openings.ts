@@ -12,7 +12,7 @@ import { codeOpening, partsOf, uint32 } from "./parts.ts";
 import { Siblings, siblingsOf } from "./siblings.ts";
 
 /** Shows the root of a program's code (docs/design/machine.md, section 6). */
-export function programOpening(image: Image): Uint8Array {
+function programOpening(image: Image): Uint8Array {
   const { header, code } = partsOf(image);
   return concat([header, codeRoot(image.code, code.top)]);
 }

@@ -12,7 +12,7 @@ import { register } from "./registration.ts";
 export const installedFolder = (): string =>
   join(process.env.LOCALAPPDATA || join(homedir(), "AppData", "Local"), "Programs", "CONUN");
 
-export const installedWorker = (): string => join(installedFolder(), "conun-worker.exe");
+const installedWorker = (): string => join(installedFolder(), "conun-worker.exe");
 
 /** Whether a path of Windows is below a folder. */
 export function isBelow(path: string, folder: string): boolean {

@@ -62,7 +62,7 @@ export class RefusalBook {
 }
 
 /** Counts per reason, the most frequent first; examples are of the newest jobs. */
-export function summarise(jobs: readonly JobRefusals[]): readonly RefusalSummary[] {
+function summarise(jobs: readonly JobRefusals[]): readonly RefusalSummary[] {
   const reasons = Object.keys(REFUSALS) as RefusalReason[];
   return reasons
     .map((reason) => {

@@ -4,7 +4,7 @@ import { cliError } from "../../../errors.ts";
 import { count } from "../../../output/output.ts";
 import { excerpt } from "./reading.ts";
 
-export const NO_HEADER_HINT = "If the table has no header, give --header-line 0.";
+const NO_HEADER_HINT = "If the table has no header, give --header-line 0.";
 
 /** Throws what reading a table threw; where it is none, as a CliError USAGE naming line and cause, or INPUTS_EMPTY. */
 export function refuseTable(name: string, error: unknown): never {

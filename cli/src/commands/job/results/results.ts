@@ -50,7 +50,7 @@ export interface WrittenResult extends Outcome, Remarks {
 }
 
 /** Failed tasks that a summary lists. */
-export const LISTED = 10_000;
+const LISTED = 10_000;
 
 /** What to do about a file that holds another result. */
 const REPLACED =
