@@ -27,7 +27,7 @@ describe("work that is run again", function () {
     const run = async (program: string) => {
       const file = `lines = "numbers"\nbudget = 1\nout = "piped"\n[[step]]\nprogram = ${JSON.stringify(program)}\n`;
       await writeFile(path("pipeline.toml"), file);
-      const { code, stderr } = await command("pipeline", "run", path("pipeline.toml"));
+      const { code, stderr } = await command("pipeline", "run", path("pipeline.toml"), "--final");
       expect(code, stderr).to.equal(exitCode.ok);
       return stderr;
     };

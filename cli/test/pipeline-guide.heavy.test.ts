@@ -15,9 +15,9 @@ describe("the pipelines of the guide", function () {
   const { conun, read, folderOf, path } = onContainerNetwork(0);
   const command = (verb, ...more) =>
     conun("pipeline", verb, path("pipeline.toml"), "--yes", "--output", "json", ...more);
-  async function run(text) {
+  async function run(text, ...more) {
     await writeFile(path("pipeline.toml"), text);
-    const { code, stdout, stderr } = await command("run");
+    const { code, stdout, stderr } = await command("run", ...more);
     expect(code, stdout + stderr).to.equal(0);
     return { ...JSON.parse(stdout), stderr };
   }
@@ -44,7 +44,7 @@ describe("the pipelines of the guide", function () {
     await writeFile(path("pipeline.toml"), text.replace("private = false", ""));
     expect((await command("run", "--dry-run")).stderr).to.contain("Step 3: The outputs of a private step");
 
-    const { steps, totalSpent, stderr } = await run(text);
+    const { steps, totalSpent, stderr } = await run(text, "--final");
     expect(await read("vocabulary/0.out")).to.equal("6\n");
     expect(steps.map(({ guarantee }) => `${guarantee.kind} ${guarantee.isPrivate}`)).to.deep.equal([
       "pool true",

@@ -26,7 +26,7 @@ describe("a pipeline on a local network", function () {
     await writeFile(path("uneven"), limits.join("\n"));
     const steps = `[[step]]\nprogram = ${JSON.stringify(PRIMES)}\n[[step]]\nprogram = "picky.wasm"\ngroup = "all"\n`;
     await writeFile(path("uneven.toml"), `lines = "uneven"\nbudget = 1\nout = "all"\n${steps}`);
-    const run = () => command("pipeline", "run", path("uneven.toml"));
+    const run = () => command("pipeline", "run", path("uneven.toml"), "--final");
     const { code, stderr } = await run();
     expect(code, stderr).to.equal(exitCode.ok);
     expect(stderr).to.match(/step 1: final .* do not need to wait[\s\S]*step 1: 1 task ran out of steps: reposted/);

@@ -107,7 +107,7 @@ export const pipeline: Kind = {
     const keysOf = (options: Options) => given(options).map(([name, value]) => `${name} = ${value}`);
     const step = ["[[step]]", `program = ${JSON.stringify(PRIMES)}`, ...keysOf(ofSteps)];
     const lines = [`folder = ${JSON.stringify(writeInputs(user, LIMITS))}`, ...keysOf({ budget }), ...step, ...step];
-    return command(user, ["pipeline", "run", user.write("pipeline.toml", lines.join("\n"))]);
+    return command(user, ["pipeline", "run", "--final", user.write("pipeline.toml", lines.join("\n"))]);
   },
   expected: () => ["39", "7702"],
   paidTasks: () => 2 * LIMITS.length,

@@ -90,7 +90,7 @@ describeScenarios("nothing but the two commands", con("1"), (stage) => {
       file,
       `folder = "inputs"\nbudget = 5\n${`[[step]]\nprogram = ${JSON.stringify(program)}\n`.repeat(2)}`,
     );
-    const piped = ["pipeline", "run", file, "--out", join(folder, "piped"), ...wallet("client"), "--yes"];
+    const piped = ["pipeline", "run", file, "--final", "--out", join(folder, "piped"), ...wallet("client"), "--yes"];
     expect(await conun(piped)).to.include({ ok: true, tasks: 3, written: 3 });
     expect([0, 1, 2].map((task) => readFileSync(join(folder, "piped", `${task}.out`), "utf8"))).to.deep.equal([
       ...["2\n", "39\n", "1184\n"],

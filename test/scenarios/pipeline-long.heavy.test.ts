@@ -31,7 +31,7 @@ describeScenarios("a pipeline with a long step", con("2"), (stage) => {
     const explained = await json(["pipeline", "explain", ...pipeline]);
     expect(before - (await balance())).to.equal(BigInt(explained.steps[0].spent));
 
-    const resumed = await ended(conun(["pipeline", "run", ...pipeline, "--output", "json"]));
+    const resumed = await ended(conun(["pipeline", "run", ...pipeline, "--final", "--output", "json"]));
     const { steps, totalSpent } = JSON.parse(resumed.out);
     expect(readMixed(onlyOutput("simulated"))).to.equal(mixedWhole(TURNS, 1));
     expect([steps[0].jobId, BigInt(totalSpent)]).to.deep.equal([jobs[0], before - (await balance())]);

@@ -107,7 +107,7 @@ function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean
   return dice.list(1, 2, (index) => {
     const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? leased : dice.pick(kinds);
     const checks = dice.pick([[], [], [], ["--check", "1"], ["--check", "0"]]);
-    const flags = kind === "pipeline" ? [] : [...checks, ...dice.pick([["--final"], []])];
+    const flags = kind === "pipeline" ? ["--final"] : [...checks, ...dice.pick([["--final"], []])];
     const sizes = dice.list(1, { long: 2, leased: 20 }[kind] ?? 8, dice.next);
     return { user: `user${index + 1}`, kind, sizes, startsAfterMs: index * dice.between(0, 10_000), flags };
   });

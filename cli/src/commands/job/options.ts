@@ -37,11 +37,12 @@ export interface WaitingOptions extends CompareOptions, Pick<JobRequest, "confid
 }
 
 export function addWaitingOptions(command: Command): Command {
-  command
-    .option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31))
-    .option("--final", "wait until the results are final on the chain (default: exit once they are checked)");
-  return addCheckOptions(command);
+  command.option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31));
+  return addCheckOptions(addFinalOption(command));
 }
+
+export const addFinalOption = (command: Command): Command =>
+  command.option("--final", "wait until the results are final on the chain (default: exit once they are checked)");
 
 /** The options of all commands that check results. */
 export function addCheckOptions(command: Command): Command {

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { survivingOutages } from "../../outages.ts";
 import { addConfidenceOption } from "../job/flags.ts";
-import { addCheckOptions, compute } from "../job/options.ts";
+import { addCheckOptions, addFinalOption, compute } from "../job/options.ts";
 
 const FILE = "pipeline file in TOML (see docs/guides/pipelines.md)";
 
@@ -21,7 +21,7 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
     )
     .option("--out <folder>", "folder for the results (default: as in the file)")
     .option("--reuse-mounted", "keep the earlier results of steps that read mounted data, which may have changed");
-  addConfidenceOption(addCheckOptions(run)).action(
+  addConfidenceOption(addCheckOptions(addFinalOption(run))).action(
     act(async () => survivingOutages((await import("./run.ts")).runCommand)),
   );
   group

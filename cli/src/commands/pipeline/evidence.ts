@@ -42,7 +42,9 @@ export function unconfirmedWarning(place: number, { summary }: PipelineStage): s
 export async function reportStep(context: Context, place: number, stage: PipelineStage): Promise<StepReport> {
   const { out, signal } = context;
   const words = wordsFor(context);
-  const { job, spent, leftOut, summary } = stage;
+  const { job, leftOut, summary } = stage;
+  // Results that are not final have not been paid yet.
+  const spent = summary?.windowEnd !== undefined && summary.cost > stage.spent ? summary.cost : stage.spent;
   await recordEvidence(stage, words);
   const evidence = await evidenceOf(job.id);
   // The program of an old step may have expired from storage.

@@ -33,10 +33,13 @@ import { savedResults } from "./saved.ts";
 import { stepsForRun } from "./seed.ts";
 import { watchForStop } from "./stop-request.ts";
 
-type Checking = Pick<WaitingOptions, "check" | "confidence" | "maxCoins">;
+type Checking = Pick<WaitingOptions, "check" | "confidence" | "maxCoins" | "final">;
 
 /** Later steps cannot be measured before their inputs are there. This pays for some fifteen hours of a thread. */
 const DEFAULT_BUDGET = con("5");
+
+const NOT_FINAL =
+  "The results are not final yet. Repeat this command with --final to wait for that, replace any wrong results, and collect the rest of the budget.";
 
 /** `conun pipeline run FILE`: runs jobs that follow one another, or goes on with them. */
 export async function runCommand(
@@ -149,6 +152,7 @@ async function runSteps(
     check,
     confidence,
     maxCoins,
+    final,
   }: Checking & { readonly path: string; readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
@@ -177,6 +181,7 @@ async function runSteps(
       signal,
       saved,
       store: records,
+      until: final ? "final" : "checked",
       check: { share: check, confidence },
       challenge: { maxCoins, play: feeCap(context) },
       onEvent: (step, event) => {
@@ -200,9 +205,9 @@ async function runSteps(
         if (event.type !== "released") return warn(event);
         const at = settledBy(conun.client, event.windowEnd);
         progress.waitsUntil(step, at);
-        context.out.note(
-          `step ${step + 1}: all results are in, and final by ${clockText(at)}; the pipeline then continues`,
-        );
+        const waits = final || steps.some(({ from }) => from.includes(step));
+        const then = waits ? "; the pipeline then continues" : "";
+        context.out.note(`step ${step + 1}: all results are in, and final by ${clockText(at)}${then}`);
       },
       ...notes.hooks,
       onMeasuring: showMeasuring(context),
@@ -285,6 +290,9 @@ async function writeEnds(
   }
   if (collected.length === 0) return;
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);
+  const final = collected.every(({ value }) => value.final);
+  const windowEnd = Math.max(...collected.map((one) => one.windowEnd ?? 0)) || null;
+  if (!final && windowEnd !== null) context.out.note(NOT_FINAL);
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
   const unbilled = ({ rows }: Collected) =>
@@ -294,8 +302,9 @@ async function writeEnds(
   if (only !== undefined && ends.length === 1) {
     context.out.result({ ...only.value, ok, steps: reports, totalSpent: spent }, pairs([...unbilled(only), bill]));
   } else {
+    const values = collected.map(({ step, value }) => ({ step, ...value }));
     context.out.result(
-      { ok, ends: collected.map(({ step, value }) => ({ step, ...value })), steps: reports, totalSpent: spent },
+      { ok, final, windowEnd, ends: values, steps: reports, totalSpent: spent },
       [...collected.map((one) => `step ${one.step}\n${pairs(unbilled(one))}`), pairs([bill])].join("\n\n"),
     );
   }

@@ -13,6 +13,8 @@ export interface CheckedJob {
   /** Its `results` are those that the run delivered, also where the chain has accepted another one or none. */
   readonly job: Job;
   readonly summary: RunSummary;
+  /** False if the run has ended while challenge windows are still open. */
+  readonly isFinal: boolean;
   /** Whether a worker or a backup has answered every task of its newest job. */
   readonly isComplete: boolean;
   /** Whether a task has run out of steps or time, and no repost has finished it. */
@@ -54,7 +56,8 @@ export async function runChecked(
   const policy = { ...options.policy, outputs: false, stream: true, check: { ...options.policy?.check, onConfirmed } };
   const summary = await runJob(conun, job, { ...options, policy, onEvent });
   const refusal = refusalOf(job, summary, trouble);
-  const isAllAccepted = await delivered.finish(options.signal);
+  const isFinal = options.policy?.until !== "checked" || summary.windowEnd === undefined;
+  const isAllAccepted = await delivered.finish(isFinal, options.signal);
   return {
     job: isAllAccepted
       ? job
@@ -65,6 +68,7 @@ export async function runChecked(
           async () => refusal,
         ),
     summary,
+    isFinal,
     isComplete: complete.has(summary.lastJob.id),
     hasCutOff: delivered.hasCutOff,
     refusal,

@@ -1,3 +1,4 @@
+import { current } from "../../protocol/batch.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
@@ -10,6 +11,8 @@ const KEPT_BYTES = 256 * 2 ** 20;
 
 interface Entry extends Pick<TaskResult, "batch" | "root"> {
   readonly isCutOff: boolean;
+  /** Whether it comes from a later segment of a long task, which another job holds. */
+  readonly isLong: boolean;
   readonly doubt: TaskResult["doubt"];
   /** The step's job, or a retry of it. */
   readonly job: Job;
@@ -25,6 +28,7 @@ export class DeliveredResults {
   /** For each retry, the step's tasks in its order. */
   readonly #tasks = new Map<JobId, readonly number[]>();
   #keptBytes = 0;
+  #isFinal = true;
 
   get hasCutOff(): boolean {
     return [...this.#entries.values()].some((entry) => entry.isCutOff);
@@ -49,6 +53,7 @@ export class DeliveredResults {
       doubt,
       isLocal,
       isCutOff: isCutOff(result),
+      isLong: result.segments !== undefined,
       kept: keeps ? result : undefined,
     });
   }
@@ -64,10 +69,12 @@ export class DeliveredResults {
   /**
    * Drops the outputs that storage has, and computes those that it lacks. Call it when the run has ended.
    *
+   * @param isFinal Whether all challenge windows have ended. Otherwise revealed results are read without waiting for them.
    * @returns Whether the chain has accepted every result for the step's own job, and none is in doubt.
    */
-  async finish(signal: AbortSignal | undefined): Promise<boolean> {
-    let isAllAccepted = this.#tasks.size === 0;
+  async finish(isFinal: boolean, signal: AbortSignal | undefined): Promise<boolean> {
+    this.#isFinal = isFinal;
+    let isAllAccepted = isFinal && this.#tasks.size === 0;
     for (const [job, entries] of Map.groupBy(this.#entries, ([, entry]) => entry.job)) {
       const { batches } = await job.state({ signal });
       for (const [index, entry] of entries) {
@@ -79,24 +86,36 @@ export class DeliveredResults {
           continue;
         }
         isAllAccepted = false;
-        if (entry.isLocal && !isSettled) entry.kept ??= await this.#replay(index, entry, signal);
+        const isRevealed =
+          entry.isLong || (batch && current(batch).some(({ resultRoot }) => resultRoot === entry.root));
+        const isStored = isSettled || (!isFinal && isRevealed);
+        if (entry.isLocal && !isStored) entry.kept ??= await this.#replay(index, entry, signal);
       }
     }
     return isAllAccepted;
   }
 
   async *read(options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+    const final = this.#isFinal;
     const stored = new Map<Job, Set<number>>();
     for (const [index, { job, kept }] of this.#entries) {
       if (kept === undefined) stored.set(job, (stored.get(job) ?? new Set<number>()).add(index));
-      else yield { ...(options.stream ? kept : await loadOutput(kept, options.signal)), final: true };
+      else yield { ...(options.stream ? kept : await loadOutput(kept, options.signal)), final };
     }
     for (const [job, open] of stored) {
-      for await (const result of job.results({ ...options, final: true })) {
+      for await (const result of job.results({ ...options, final, untilRevealed: !final })) {
         const index = this.#stepTask(job, result.index);
-        const doubt = this.#entries.get(index)?.doubt;
+        const { doubt, root } = this.#entries.get(index) ?? {};
+        // Another result that has been revealed since is neither checked nor accepted.
+        if (!final && result.root !== root) continue;
         if (open.delete(index))
-          yield { ...result, index, ...(doubt && { doubt }), ...(this.#tasks.has(job.id) && { repost: job.id }) };
+          yield {
+            ...result,
+            index,
+            final,
+            ...(doubt && { doubt }),
+            ...(this.#tasks.has(job.id) && { repost: job.id }),
+          };
         // A dead worker may keep the job from ending for hours.
         if (open.size === 0) break;
       }

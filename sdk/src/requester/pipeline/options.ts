@@ -30,6 +30,8 @@ export interface PipelineOptions
   readonly key: string;
   /** For the steps that do not say. */
   readonly prepaid?: boolean | undefined;
+  /** @internal With `checked`, the results of steps that no other step reads need not be final. Default: `final`. */
+  readonly until?: "checked" | "final" | undefined;
   /** Stops here; the jobs that run go on. */
   readonly signal?: AbortSignal | undefined;
   /** Called before the first tasks of a step are run here. */

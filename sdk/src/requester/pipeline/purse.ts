@@ -6,6 +6,7 @@ export class Purse {
   #left: bigint;
   #holders = 0;
   #wake: (() => void)[] = [];
+  #shortage = Promise.withResolvers<void>();
 
   constructor(budget: bigint) {
     this.#left = budget;
@@ -14,6 +15,11 @@ export class Purse {
   /** What nobody holds. */
   get left(): bigint {
     return this.#left;
+  }
+
+  /** Resolves when somebody waits for money that others hold, now or later. */
+  get shortage(): Promise<void> {
+    return this.#wake.length > 0 ? Promise.resolve() : this.#shortage.promise;
   }
 
   /** Takes what a job has already. */
@@ -28,6 +34,8 @@ export class Purse {
    */
   async take(wished: bigint, signal?: AbortSignal): Promise<bigint> {
     while (this.#left < wished && this.#holders > 0) {
+      this.#shortage.resolve();
+      this.#shortage = Promise.withResolvers();
       await abortable(new Promise<void>((resolve) => this.#wake.push(resolve)), signal);
     }
     const taken = max(0n, min(this.#left, wished));

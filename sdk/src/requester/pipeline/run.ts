@@ -46,6 +46,9 @@ export class PipelineRun {
   readonly #stages: Promise<Stage>[] = [];
   /** The steps whose outputs are needed, by their places, once these are available and checked. */
   readonly #ensured = new Map<number, Promise<Stage>>();
+  /** The places of the steps that may still ask for money. */
+  readonly #working: Set<number>;
+  readonly #allWorkDone = Promise.withResolvers<void>();
 
   constructor(parts: Parts) {
     const { placed, options } = parts;
@@ -53,7 +56,14 @@ export class PipelineRun {
     const { signal } = this.#broken;
     this.#signal = options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]);
     const rivalsOf = (place: number): number => this.#rivalsOf(place);
-    const context = { ...parts, purse: new Purse(options.budget), signal: this.#signal, rivalsOf };
+    const purse = new Purse(options.budget);
+    const isRead = (place: number): boolean => this.#readersOf({ place }).length > 0;
+    const isMoneyNeeded = (place: number): Promise<boolean> => {
+      this.#endWork(place);
+      return Promise.race([this.#allWorkDone.promise.then(() => false), purse.shortage.then(() => true)]);
+    };
+    const context = { ...parts, purse, signal: this.#signal, rivalsOf, isRead, isMoneyNeeded };
+    this.#working = new Set(placed.keys());
     this.#steps = placed.map((one, place) => ({ ...one, place, jobs: new StepJobs(context, one, place) }));
   }
 
@@ -77,7 +87,14 @@ export class PipelineRun {
     } catch (error) {
       if (!isStopped(error)) this.#broken.abort(error);
       throw error;
+    } finally {
+      this.#endWork(step.place);
     }
+  }
+
+  #endWork(place: number): void {
+    this.#working.delete(place);
+    if (this.#working.size === 0) this.#allWorkDone.resolve();
   }
 
   async #start(step: Step): Promise<Stage> {
@@ -127,7 +144,7 @@ export class PipelineRun {
     return Math.min(most, Math.max(leftOut, tasks - own * group));
   }
 
-  #readersOf({ place }: Step): Step[] {
+  #readersOf({ place }: Pick<Step, "place">): Step[] {
     return this.#steps.filter(({ sources }) => sources.includes(place));
   }
 

@@ -41,6 +41,10 @@ export interface StepContext {
   readonly signal: AbortSignal;
   /** The number of other steps that may need money while this one runs. */
   readonly rivalsOf: (place: number) => number;
+  /** Whether another step reads this one's outputs. */
+  readonly isRead: (place: number) => boolean;
+  /** For a step whose results are checked: true as soon as another is short of money, false once none can be. */
+  readonly isMoneyNeeded: (place: number) => Promise<boolean>;
 }
 
 /** Checks that post no job. */
@@ -228,7 +232,16 @@ export class StepJobs {
   }
 
   /** @throws ConunError `PIPELINE_STOPPED` if a job is cancelled meanwhile, or long tasks have used up the budget. */
-  async #runToEnd(job: Job, { retry, ...policy }: RunPolicy, mayRetry: boolean): Promise<CheckedJob> {
+  async #runToEnd(job: Job, policy: RunPolicy, mayRetry: boolean): Promise<CheckedJob> {
+    const { options, isRead, isMoneyNeeded } = this.#context;
+    const until = isRead(this.#place) ? "final" : options.until;
+    const checked = await this.#runUntil(job, { ...policy, until }, mayRetry);
+    // What the job has reserved beyond its cost comes back only when its results are final.
+    if (checked.isFinal || !(await isMoneyNeeded(this.#place))) return checked;
+    return this.#runUntil(job, { ...policy, retry: undefined }, mayRetry);
+  }
+
+  async #runUntil(job: Job, { retry, ...policy }: RunPolicy, mayRetry: boolean): Promise<CheckedJob> {
     const { signal } = this.#context;
     let checked = await this.#check(job, this.#retries, { ...policy, retry });
     let spentBefore: bigint | undefined;

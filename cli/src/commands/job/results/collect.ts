@@ -46,7 +46,7 @@ import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText,
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
-  readonly value: { readonly ok: boolean };
+  readonly value: { readonly ok: boolean; readonly final: boolean };
   readonly text: string;
   /** The rows of that text. */
   readonly rows: readonly Row[];
