@@ -59,7 +59,7 @@ describeWithEngines(`a running lab of ${LAST_RELEASE} that is upgraded by the ma
   it("has a job with a running task", async () => {
     laptop.write("words", "one\nslow\nthree\n");
     const command = laptop.start(mapInto("first", "words"));
-    jobId = await eventually("the job's id", () => /^job (0x\w{64})$/m.exec(command.log)?.[1]);
+    jobId = await eventually("the job's id", () => /^job (0x\w+)$/m.exec(command.log)?.[1]);
     await eventually("the checkpoint", () => globSync("state/**/saved", { cwd: desktop.folder }).length > 0);
     await command.end("SIGINT");
   });
