@@ -434,6 +434,6 @@ function addInputs(command: Command): Command {
     .option("--no-all-rows", "skip such rows, even if they could be data")
     .option(
       "--encoding <name>",
-      "encoding of the input file, such as cp949, cp1252 or utf-16 (default: UTF-8, or as its byte order mark indicates)",
+      "encoding of the input file, such as cp949, cp1252 or utf-16le (default: UTF-8, or as its byte order mark indicates)",
     );
 }

@@ -245,10 +245,12 @@ describe("files of inputs as people and programs write them", () => {
       expect(await refusal(table(korean))).to.match(/is not text in the encoding UTF-8.* --encoding cp949/);
       expect((await table(korean, { encoding: "cp949" })).tasks).to.deep.equal(["서울", "똠"]);
       const bare = Buffer.from("도시\r\nSeoul\r\n", "utf16le");
-      expect((await table(bare, { encoding: "utf-16" })).tasks).to.deep.equal(["Seoul"]);
+      expect((await table(bare, { encoding: "utf-16le" })).tasks).to.deep.equal(["Seoul"]);
+      expect((await table(bare.swap16(), { encoding: "UTF-16BE" })).tasks).to.deep.equal(["Seoul"]);
+      expect(await refusal(table(bare, { encoding: "utf-16" }))).to.match(/does not give the byte order/);
       expect((await table("\uFEFF도시\n서울", { encoding: "cp949" })).tasks).to.deep.equal(["서울"]);
       const cut = Buffer.from("610abc", "hex");
-      expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/is not text in the encoding EUC-KR/);
+      expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/is not text in the encoding CP949/);
       expect(await refusal(table("a\n1", { encoding: "korean!!1" }))).to.match(/is not a known encoding/);
     });
   });

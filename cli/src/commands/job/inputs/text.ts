@@ -1,11 +1,11 @@
 import { createReadStream } from "node:fs";
-import { decodeWith, splitLines, wrongEncoding } from "@conun/sdk/internal";
+import { decodeWith, encodingOf, splitLines, wrongEncoding } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
-import { decoderFor } from "./encoding.ts";
+import { fatalDecoder } from "./encoding.ts";
 import { unreadable } from "./place.ts";
 
 const SAVING_HINT =
-  'Save it as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding cp949, cp1252 or utf-16. For binary data, use one file per task (--inputs).';
+  'Save it as UTF-8 ("CSV UTF-8" in Excel), or name its encoding, such as --encoding cp949, cp1252 or utf-16le. For binary data, use one file per task (--inputs).';
 
 export interface LinesOptions {
   /** What messages call the file; `-` is our own standard input. */
@@ -35,12 +35,14 @@ export async function* textLines(path: string, options: LinesOptions): AsyncGene
 }
 
 async function* piecesOf(path: string, options: LinesOptions): AsyncGenerator<string> {
+  let encoding: string | undefined;
   let decoder: TextDecoder | undefined;
   const decode = (chunk: Uint8Array, stream: boolean): string => {
-    decoder ??= decoderFor(chunk, options.encoding);
+    encoding ??= encodingOf(chunk, options.encoding);
+    decoder ??= fatalDecoder(encoding);
     const text = decodeWith(decoder, chunk, { stream });
     if (text !== undefined) return text;
-    throw cliError("USAGE", wrongEncoding(textName(options.name), decoder.encoding), { hint: SAVING_HINT });
+    throw cliError("USAGE", wrongEncoding(textName(options.name), encoding), { hint: SAVING_HINT });
   };
   for await (const chunk of chunksOf(path, options)) yield decode(chunk, true);
   yield decode(new Uint8Array(), false);
