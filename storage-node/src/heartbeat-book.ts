@@ -64,8 +64,7 @@ export class HeartbeatBook {
   async save(): Promise<void> {
     const file = this.#file;
     if (file === undefined || this.#heardAt === undefined) return;
-    const content = (): string =>
-      JSON.stringify([...this.#last].reverse().map(([operator, { at }]) => [operator, at]));
+    const content = (): string => JSON.stringify([...this.#last].reverse().map(([operator, { at }]) => [operator, at]));
     this.#saving = this.#saving
       .then(() => writeAtomic(file, content()))
       .catch((error: unknown) => this.#options.logger.warn("the heartbeats could not be saved", { error }));
