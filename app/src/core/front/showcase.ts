@@ -17,7 +17,7 @@ export const isRecomputable = ({ isProvable, isInPool }: Origin): boolean => isP
  */
 export const PAINTERS = {
   picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
-  script: "0x52798423a5157892621d1264c6494a15e11909b8d37d124087c01c77bf929835",
+  script: "0xf8edf1da245ff0a92995c96bef9ed4a1e1d32ce4e064f872e90f22ea26645fbd",
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
