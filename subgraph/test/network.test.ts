@@ -152,7 +152,6 @@ describe("The subgraph of a network", function () {
     expect(await refusal(`{ ...all } fragment all on Query { ${wide} }`)).to.contain("exceeds the limit");
     const deep = `{ ${"jobs(first: 1) { requester { ".repeat(9)} id ${"} }".repeat(9)} }`;
     expect(await refusal(deep)).to.contain("depth");
-    // The SDK recognises a subgraph without pools by this wording.
     expect(await refusal("{ jobs { unknown } }")).to.match(/field [`"]unknown[`"]/);
   });
 

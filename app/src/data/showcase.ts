@@ -1,4 +1,3 @@
-import { withPoolField } from "@conun/sdk/history";
 import { decodeExtension, isProvable } from "@conun/sdk/protocol";
 import { useRef } from "preact/hooks";
 import type { Result } from "../core/front/market.ts";
@@ -10,25 +9,23 @@ import { useQuery } from "./query.ts";
 interface Row extends Record<"id" | "programId", string> {
   readonly requester: { readonly id: string };
   readonly resolver: { readonly id: string } | null;
-  readonly pool?: number;
+  readonly pool: number;
 }
 
 const originsOf = (ids: readonly string[], signal: AbortSignal): Promise<readonly Origin[]> =>
   ask<readonly Origin[]>(
     {
       async subgraph(subgraph) {
-        const { jobs } = await withPoolField(subgraph, (pool) =>
-          subgraph.ask<{ readonly jobs: readonly Row[] }>(
-            `($ids: [ID!]!) { jobs(where: { id_in: $ids }, first: 1000) { id programId requester { id } resolver { id } ${pool} } }`,
-            { ids },
-            signal,
-          ),
+        const { jobs } = await subgraph.ask<{ readonly jobs: readonly Row[] }>(
+          "($ids: [ID!]!) { jobs(where: { id_in: $ids }, first: 1000) { id programId requester { id } resolver { id } pool } }",
+          { ids },
+          signal,
         );
         return jobs.map((row) => ({
           ...row,
           requester: row.requester.id,
           isProvable: row.resolver !== null,
-          isInPool: Boolean(row.pool),
+          isInPool: row.pool !== 0,
         }));
       },
       async chain(chain) {

@@ -11,4 +11,3 @@ export { MOST_WORKERS, type Worker, workers } from "./market/workers.ts";
 export type { ChronicleOptions } from "./options.ts";
 export { partOf } from "./parts.ts";
 export { SubgraphUnusable } from "./subgraph/post.ts";
-export { withPoolField } from "./subgraph/source.ts";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { ClientDeployment } from "../../src/client/client.ts";
-import { Chronicle, job, jobsPage, MOST_RESULTS, SubgraphUnusable, work } from "../../src/history/index.ts";
+import { Chronicle, job, MOST_RESULTS, SubgraphUnusable, work } from "../../src/history/index.ts";
 import { parametersOf } from "../../src/history/subgraph/parameters.ts";
 import { Loopback } from "./loopback.ts";
 
@@ -68,17 +68,6 @@ describe("a chronicle that follows a subgraph", () => {
     [settled, chain] = [2, "b"];
     expect(await done()).to.equal(2);
     expect(asked.splice(0)).to.have.length(4);
-  });
-
-  it("stops asking for a job's pool where the subgraph is older than pools", async () => {
-    const asksForPool: boolean[] = [];
-    server.behaviour = ({ query }) => {
-      asksForPool.push(/\bpool\b/.test(query));
-      if (asksForPool.at(-1)) return { errors: [{ message: "Type `Job` has no field `pool`" }] };
-      return { data: { _meta: meta(), jobs: [], market: { jobCount: 0 } } };
-    };
-    for (let i = 0; i < 2; i++) expect(await chronicle.ask(jobsPage({}, 10), signal)).to.include({ total: 0 });
-    expect(asksForPool).to.deep.equal([true, false, false]);
   });
 
   it("knows no more names than it tells of jobs, however long it is asked", async () => {

@@ -8,7 +8,7 @@ import type { Question } from "../chronicle.ts";
 import { attemptId, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
 import { SubgraphUnusable } from "../subgraph/post.ts";
-import { type Mark, type SubgraphSource, spelled, unlessRefused, withPoolField } from "../subgraph/source.ts";
+import { type Mark, type SubgraphSource, spelled, unlessRefused } from "../subgraph/source.ts";
 import { type AttemptTimes, attemptTimes, sampleBlocks } from "./attempt-times.ts";
 
 export type { AttemptTimes };
@@ -148,10 +148,10 @@ interface Rows {
 const AT_ONCE = 1000;
 const REQUESTS = 6;
 
-const jobQuery = (pool: string): string => `($id: ID!, $job: String!, $where: Batch_filter!) {
+const JOB_QUERY = `($id: ID!, $job: String!, $where: Batch_filter!) {
   job(id: $id) {
     requester { id } taskCount batchSize batchCount replicas resolver { id } postingDeadline closedAt block postedAt
-    maxStepPrice funded reserved spent refunded settledBatches manifestDigest manifest { digest name } ${pool}
+    maxStepPrice funded reserved spent refunded settledBatches manifestDigest manifest { digest name } pool
     challenges(first: ${MOST_DISPUTES}, orderBy: block, orderDirection: desc) {
       id challenger time assignment { batch { number } } game { state winner ending }
     }
@@ -178,8 +178,11 @@ interface Seen {
 async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined, signal: AbortSignal): Promise<Seen> {
   const fresh = new Map<number, Batch>();
   const page = async (numbers: object) => {
-    const rows = await withPoolField(subgraph, (pool) =>
-      subgraph.follow<Rows>(jobQuery(pool), { id, job: id, where: { job: id, ...numbers } }, signal, seen?.mark),
+    const rows = await subgraph.follow<Rows>(
+      JOB_QUERY,
+      { id, job: id, where: { job: id, ...numbers } },
+      signal,
+      seen?.mark,
     );
     for (const { number, status, assignments } of rows.batches) {
       const attempts = assignments.map(

@@ -5,7 +5,6 @@ import type { LoggedJob } from "../chain/ledger.ts";
 import type { Question } from "../chronicle.ts";
 import { batchId, following, follows, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
-import { withPoolField } from "../subgraph/source.ts";
 
 /** A job in a list: what it is, and how far. */
 export interface JobRow {
@@ -81,17 +80,15 @@ interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "po
 }
 
 const LOOKED_AT = 100;
-const fields = (pool: string): string => `
-  id ${pool} requester { id } manifestDigest manifest { digest name } taskCount batchCount settledBatches refundedBatches
+const FIELDS = `
+  id pool requester { id } manifestDigest manifest { digest name } taskCount batchCount settledBatches refundedBatches
   resolver { id } spent funded refunded closedAt postingDeadline postedAt block
   batches(where: { held_gt: 0 }, first: ${LOOKED_AT}) { status }`;
-const jobsQuery = (pool: string): string =>
-  `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${fields(pool)} }`;
-const pageQuery = (pool: string): string =>
-  `($where: Job_filter!, $first: Int!) { market(id: "market") { jobCount } ${jobsQuery(pool)} }`;
-const newsQuery = (pool: string): string => `($where: Job_filter!, $first: Int!, $ids: [Bytes!]!) {
-  ${jobsQuery(pool)}
-  known: jobs(where: { id_in: $ids }, first: 1000, orderBy: block, orderDirection: desc) { ${fields(pool)} } }`;
+const JOBS_QUERY = `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${FIELDS} }`;
+const PAGE_QUERY = `($where: Job_filter!, $first: Int!) { market(id: "market") { jobCount } ${JOBS_QUERY} }`;
+const NEWS_QUERY = `($where: Job_filter!, $first: Int!, $ids: [Bytes!]!) {
+  ${JOBS_QUERY}
+  known: jobs(where: { id_in: $ids }, first: 1000, orderBy: block, orderDirection: desc) { ${FIELDS} } }`;
 
 const rowOf = (job: Row): JobRow => ({
   id: job.id,
@@ -174,12 +171,10 @@ export const jobsPage = (
   });
   return {
     async subgraph(subgraph, signal) {
-      const { jobs, market } = await withPoolField(subgraph, (pool) =>
-        subgraph.ask<{
-          readonly jobs: readonly Row[];
-          readonly market: { readonly jobCount: number } | null;
-        }>(pageQuery(pool), { where: { and: [...and, ...following(after)] }, first }, signal),
-      );
+      const { jobs, market } = await subgraph.ask<{
+        readonly jobs: readonly Row[];
+        readonly market: { readonly jobCount: number } | null;
+      }>(PAGE_QUERY, { where: { and: [...and, ...following(after)] }, first }, signal);
       return pageOf(jobs.map(rowOf), market?.jobCount ?? 0);
     },
     async chain(chain, signal) {
@@ -194,8 +189,10 @@ export const jobsPage = (
 export const jobNews = (filter: JobListFilter, { since, ids, first }: NewsQuestion): Question<JobNews> => ({
   async subgraph(subgraph, signal) {
     const where = { and: [...conditions(filter), { block_gte: since }] };
-    const { jobs, known } = await withPoolField(subgraph, (pool) =>
-      subgraph.ask<Record<"jobs" | "known", readonly Row[]>>(newsQuery(pool), { where, first, ids }, signal),
+    const { jobs, known } = await subgraph.ask<Record<"jobs" | "known", readonly Row[]>>(
+      NEWS_QUERY,
+      { where, first, ids },
+      signal,
     );
     return { fresh: jobs.map(rowOf), known: known.map(rowOf) };
   },

@@ -102,20 +102,6 @@ export class SubgraphSource {
   }
 }
 
-const withoutPools = new WeakSet<SubgraphSource>();
-
-/** Runs a query with the field `pool` of a job, or with "" on a subgraph that is older than pools. */
-export async function withPoolField<T>(subgraph: SubgraphSource, ask: (field: string) => Promise<T>): Promise<T> {
-  if (withoutPools.has(subgraph)) return ask("");
-  try {
-    return await ask("pool");
-  } catch (error) {
-    if (!(error instanceof SubgraphUnusable && /field [`"]pool[`"]/.test(error.message))) throw error;
-    withoutPools.add(subgraph);
-    return ask("");
-  }
-}
-
 /** What a subgraph says, and undefined where it refuses: it has forgotten a block, or blocks were undone. */
 export const unlessRefused = <T>(asking: Promise<T>): Promise<T | undefined> =>
   asking.catch((error: unknown) => {
