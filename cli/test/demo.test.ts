@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import type { Address, Evidence, JobState } from "@conun/sdk";
 import type { BatchState, DisputeEvent, MarketEvent } from "@conun/sdk/internal";
-import { inputRegion } from "@conun/vm";
-import { parseInputRegion, taskSeed } from "@conun/vm/internal";
+import { inputRegion, parseInputRegion } from "@conun/vm";
+import { taskSeed } from "@conun/vm/internal";
 import { expect } from "chai";
 import { PNG } from "pngjs";
 import { writePng } from "../src/demo/picture.ts";

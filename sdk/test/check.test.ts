@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { toHex } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { type JsonRpcApiProvider, Wallet } from "ethers";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { testImage } from "../../test/lib/podman.ts";

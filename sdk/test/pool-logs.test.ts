@@ -1,5 +1,5 @@
 import { createStorageService } from "@conun/storage-node";
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -8,7 +8,7 @@ export {
   toHex,
 } from "./formats/bytes.ts";
 export { type AssignmentKey, assignmentId, type CommitmentOpening, commitment, jobId } from "./formats/ids.ts";
-export { inputRegion, type TaskInput } from "./formats/input.ts";
+export { inputRegion, parseInputRegion, type TaskInput } from "./formats/input.ts";
 export { programId } from "./formats/program.ts";
 export type { Origins } from "./instrument/origins.ts";
 export { FastMachine } from "./machine/fast/machine.ts";
@@ -23,7 +23,7 @@ export { readStepProof, type StepProof } from "./machine/proof/read.ts";
 export type { Registers } from "./machine/registers.ts";
 export { differences, type Outcome, outcomeOf } from "./machine/replay.ts";
 export type { AnyMachine, MachineResult, MachineTask, ProvableMachine } from "./machine/task.ts";
-export { type PinnedProgram, pin, pinWithOrigins, type TraceableProgram } from "./pin.ts";
+export { type PinnedProgram, ProgramRefused, pin, pinWithOrigins, type TraceableProgram } from "./pin.ts";
 export { HostFailure, type HostFailureCode } from "./run/failure.ts";
 export {
   type CompiledProgram,

@@ -18,7 +18,7 @@ export {
   resumePrefix,
   SegmentExit,
 } from "./formats/checkpoint.ts";
-export { INPUT_HEADER_BYTES, type ParsedInput, parseInputRegion, taskSeed } from "./formats/input.ts";
+export { INPUT_HEADER_BYTES, type ParsedInput, taskSeed } from "./formats/input.ts";
 export { MACHINE_VERSION, QUICK_START_STEPS, WASM_PAGE_BYTES } from "./formats/limits.ts";
 export { limitsHash } from "./formats/program.ts";
 export { TAGS, tag } from "./formats/tags.ts";
@@ -48,7 +48,7 @@ export {
 } from "./names/renaming.ts";
 export { CLOCK } from "./pack/clock.ts";
 export { DIFFERENCES, type DifferenceKind, differenceKind, differenceText } from "./pack/differences.ts";
-export { linkUnmetered, ProgramRefused } from "./pin.ts";
+export { linkUnmetered } from "./pin.ts";
 export { remembering } from "./remember.ts";
 export { cpuStopwatch } from "./run/stopwatch.ts";
 export { EXPORTS, HOST_MODULE } from "./shim/host.ts";

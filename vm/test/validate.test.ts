@@ -1,5 +1,5 @@
-import { pin } from "@conun/vm";
-import { ProgramRefused, VmError, validate } from "@conun/vm/internal";
+import { ProgramRefused, pin } from "@conun/vm";
+import { VmError, validate } from "@conun/vm/internal";
 import { expect } from "chai";
 import wabtFactory from "wabt";
 import { MAX_BODY_BYTES, MAX_MODULE_BYTES, MAX_NESTING } from "../src/wasm/limits.ts";

@@ -1,7 +1,6 @@
 /** The page worker in which strangers' programs run: the machine's `Runner`, one task at a time. */
 import "../older.ts";
-import { type CompiledProgram, compileProgramAsync, HostFailure, pin, Runner } from "@conun/vm";
-import { ProgramRefused } from "@conun/vm/internal";
+import { type CompiledProgram, compileProgramAsync, HostFailure, ProgramRefused, pin, Runner } from "@conun/vm";
 import type { Answer, Question } from "./messages.ts";
 
 const runner = new Runner();

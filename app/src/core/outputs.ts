@@ -1,6 +1,7 @@
 import type { TaskResult } from "@conun/sdk";
 import { inputFilesOf } from "@conun/sdk/internal/status";
-import { parseInputRegion, printableName } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
+import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/internal/pack";
 import { bytes as sizeText } from "./format.ts";
 import { pythonAnswerOf } from "./python-answer.ts";

@@ -1,4 +1,4 @@
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { splitOutput } from "@conun/vm/internal/pack";
 import { decidingStep, type Replay, type Shown, shown } from "../core/dispute-evidence.ts";
 import { contentOf } from "../core/outputs.ts";

@@ -1,5 +1,5 @@
 // The computing that nodes and coordinators spend on each short task.
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { msOf, type SimulatedProgram } from "../../../test/lib/simulation/waiting-program.ts";
 import { program } from "./requester.ts";
 import type { Role } from "./roles.ts";

@@ -1,6 +1,5 @@
 import { fetchJobManifest, httpStorage, openInputs } from "@conun/sdk/storage";
-import { type Hex, verifyTask } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { type Hex, parseInputRegion, verifyTask } from "@conun/vm";
 import { stdinOf, tell } from "./inputs.ts";
 
 const [url = "", hint = "", digest, tasksRoot] = process.argv.slice(2);

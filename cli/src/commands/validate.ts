@@ -1,6 +1,7 @@
 import { conunPaths } from "@conun/sdk/node";
 import { ownWords } from "@conun/sdk/scripts";
-import { ProgramRefused, printableName } from "@conun/vm/internal";
+import { ProgramRefused } from "@conun/vm";
+import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/internal/pack";
 import { createPool } from "@conun/vm/pool";
 import { cliError } from "../errors.ts";

@@ -1,6 +1,6 @@
 import { type Picture, placeTile, tiles } from "@conun/examples/raytrace/tiles";
-import { compileProgramAsync, inputRegion, pin, Runner } from "@conun/vm";
-import { parseInputRegion, taskSeed, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { compileProgramAsync, inputRegion, parseInputRegion, pin, Runner } from "@conun/vm";
+import { taskSeed, WASM_PAGE_BYTES } from "@conun/vm/internal";
 
 export const PICTURE: Picture = {
   width: 800,

@@ -1,6 +1,5 @@
 import type { Hex } from "@conun/sdk";
-import { inputRegion, outputRoot, type ResultLeaf } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { inputRegion, outputRoot, parseInputRegion, type ResultLeaf } from "@conun/vm";
 import type { WorkerModules } from "@conun/worker-node/internal";
 import pTimeout from "p-timeout";
 

@@ -1,5 +1,5 @@
-import { inputRegion, inputRoots, type TaskInput, toHex, verifyTask } from "@conun/vm";
-import { parseInputRegion, taskSeed, tasksRoot } from "@conun/vm/internal";
+import { inputRegion, inputRoots, parseInputRegion, type TaskInput, toHex, verifyTask } from "@conun/vm";
+import { taskSeed, tasksRoot } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { CID } from "multiformats/cid";

@@ -1,5 +1,4 @@
-import { assignmentId, commitment, toHex } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
 import { sleep } from "../../src/abort.ts";
 import {
   claim,

@@ -1,7 +1,8 @@
 // A simulated resumable program. It adds its steps to a number, so one wrong bit in any checkpoint spoils the result.
 
 import type { TaskLimits, TaskResult } from "@conun/vm";
-import { hasResumeSeed, parseInputRegion, SegmentExit } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
+import { hasResumeSeed, SegmentExit } from "@conun/vm/internal";
 import { CHECKPOINT_MAGIC, CHECKPOINT_TRAILER_BYTES, TRAILER } from "../../../vm/src/formats/checkpoint.ts";
 
 const STATE_BYTES = 16;

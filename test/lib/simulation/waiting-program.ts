@@ -1,7 +1,6 @@
 // A simulated program whose tasks wait instead of computing.
 
-import { type TaskLimits, type TaskResult, TrapReason } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion, type TaskLimits, type TaskResult, TrapReason } from "@conun/vm";
 import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 
 const STEPS_PER_MS = ORDINARY_STEPS / 1000n;

@@ -1,5 +1,5 @@
-import { inputRegion, toHex } from "@conun/vm";
-import { FormatError, parseInputRegion, taskSeed, toBytes } from "@conun/vm/internal";
+import { inputRegion, parseInputRegion, toHex } from "@conun/vm";
+import { FormatError, taskSeed, toBytes } from "@conun/vm/internal";
 import { expect } from "chai";
 import * as fc from "fast-check";
 

@@ -7,6 +7,7 @@ import {
   inputRoot,
   jobId,
   outputRoot,
+  parseInputRegion,
   type ResultLeaf,
   resultTree,
   toHex,
@@ -16,7 +17,6 @@ import {
 import {
   keccak,
   limitsHash,
-  parseInputRegion,
   resultLeafHash,
   TAGS,
   taskPath,

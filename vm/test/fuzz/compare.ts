@@ -4,11 +4,12 @@ import {
   HostFailure,
   inputRegion,
   type MachineTask,
+  ProgramRefused,
   Runner,
   TrapReason,
   toHex,
 } from "@conun/vm";
-import { linkUnmetered, ProgramRefused } from "@conun/vm/internal";
+import { linkUnmetered } from "@conun/vm/internal";
 import type { Image } from "../../src/machine/image.ts";
 import { Machine } from "../../src/machine/interpreter/machine.ts";
 import { lower } from "../../src/machine/lower/lower.ts";

@@ -7,6 +7,7 @@ import {
   inputRegion,
   outputRoot,
   type ProgramId,
+  ProgramRefused,
   pin,
   programId,
   Runner,
@@ -14,7 +15,7 @@ import {
   TrapReason,
   toHex,
 } from "@conun/vm";
-import { ProgramRefused, VmError } from "@conun/vm/internal";
+import { VmError } from "@conun/vm/internal";
 import type { Pool } from "@conun/vm/internal/pool";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";

@@ -1,5 +1,16 @@
 import { readFileSync } from "node:fs";
-import { inputRegion, inputRoot, lower, outputRoot, pin, pinWithOrigins, Runner, TrapReason } from "@conun/vm";
+import {
+  inputRegion,
+  inputRoot,
+  lower,
+  outputRoot,
+  ProgramRefused,
+  parseInputRegion,
+  pin,
+  pinWithOrigins,
+  Runner,
+  TrapReason,
+} from "@conun/vm";
 import {
   CHECKPOINT_TRAILER_BYTES,
   checkpointParts,
@@ -12,8 +23,6 @@ import {
   linkRoots,
   MAX_CHECKPOINT_BYTES,
   originOf,
-  ProgramRefused,
-  parseInputRegion,
   RESUME_SEED,
   readCheckpoint,
   resumable,

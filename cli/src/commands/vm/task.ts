@@ -9,10 +9,10 @@ import {
   inputRegion,
   type Origins,
   type ProgramId,
+  ProgramRefused,
   pinWithOrigins,
   type TaskLimits,
 } from "@conun/vm";
-import { ProgramRefused } from "@conun/vm/internal";
 import { createPool } from "@conun/vm/pool";
 import { cliError } from "../../errors.ts";
 import { readInput } from "../../files.ts";

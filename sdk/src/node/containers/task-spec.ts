@@ -1,5 +1,5 @@
-import { toHex } from "@conun/vm";
-import { parseInputRegion, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { parseInputRegion, toHex } from "@conun/vm";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { type FileList, inputFilesOf } from "../../files/file-list.ts";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
 import type { Execution } from "../../runtimes/runtime.ts";

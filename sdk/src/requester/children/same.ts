@@ -1,7 +1,8 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
 
+import { parseInputRegion } from "@conun/vm";
 import type { ParsedInput } from "@conun/vm/internal";
-import { parseInputRegion, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { isPrivate, taskLimitsOf } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";

@@ -1,4 +1,4 @@
-import { parseInputRegion } from "@conun/vm/internal";
+import { parseInputRegion } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";

@@ -1,5 +1,5 @@
 import type { PinnedProgram } from "@conun/vm";
-import { ProgramRefused } from "@conun/vm/internal";
+import { ProgramRefused } from "@conun/vm";
 import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";

@@ -1,5 +1,4 @@
-import { inputRegion } from "@conun/vm";
-import { parseInputRegion } from "@conun/vm/internal";
+import { inputRegion, parseInputRegion } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";

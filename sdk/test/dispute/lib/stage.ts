@@ -6,13 +6,14 @@ import {
   initialOpening,
   inputRoot,
   lower,
+  parseInputRegion,
   pin,
   type ResultLeaf,
   type ResultTree,
   resultTree,
   toHex,
 } from "@conun/vm";
-import { concat, parseInputRegion, TaskTrace, type TraceEnd, taskPath, tasksRoot, treeDepth } from "@conun/vm/internal";
+import { concat, TaskTrace, type TraceEnd, taskPath, tasksRoot, treeDepth } from "@conun/vm/internal";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../../test/lib/deployed.ts";
