@@ -46,7 +46,7 @@ interface Parts extends AgainOptions, Reach {
   /** Posts a job out of the pipeline's budget, and sees it to its end. */
   readonly post: (
     inputs: () => TaskInputs,
-    options: { readonly key: string } & Awaited<ReturnType<typeof sameLimits>>,
+    options: { readonly key: string } & ReturnType<typeof sameLimits>,
   ) => Promise<Job>;
 }
 
@@ -84,7 +84,7 @@ export async function ensureOutputs(
   const which = `The outputs of ${tasks} tasks of job ${job.id} are gone from storage`;
   const key = againKey(one.key, one.again.length + 1);
   const again = await parts
-    .post(await inputsOf(job, gone, one, parts), { key, ...(await sameLimits(job, parts.signal)) })
+    .post(await inputsOf(job, gone, one, parts), { key, ...sameLimits(job) })
     .catch((error: unknown) => {
       if (!(error instanceof ConunError) || error.code !== "BUDGET_TOO_SMALL") throw error;
       const { budget = 0n, suggestedBudget = 0n } = error.details as { budget?: bigint; suggestedBudget?: bigint };
@@ -117,10 +117,8 @@ async function requireKept(jobs: readonly Job[], reach: Reach): Promise<void> {
 }
 
 /** With the same limits a task ends in the same way. Batches of the same size are stored as they were. */
-async function sameLimits(job: Job, signal: AbortSignal | undefined) {
-  const { spec } = job;
-  const { outputs } = await job.manifest({ signal });
-  const { limits } = sameSettings(spec, { limits: { steps: spec.limits.steps } }, outputs.storesFiles);
+function sameLimits({ spec }: Job) {
+  const { limits } = sameSettings(spec, { limits: { steps: spec.limits.steps } });
   return { limits, batchSize: spec.batchSize };
 }
 
