@@ -10,7 +10,7 @@ import { describeRepost } from "../job/reposts.ts";
 import { verificationText } from "../job/results/guarantee.ts";
 import { workersText } from "../job/track/follow.ts";
 
-const STAYING = "later steps wait for that. You need not: the same command resumes the pipeline";
+const STAYING = "later steps start then. You do not need to wait: the same command resumes the pipeline";
 
 /** Says of each step of a pipeline what it waits for. */
 export class StepNotes implements Disposable {
