@@ -1,6 +1,7 @@
 /** Chooses the tasks that run again with another wall clock, and refuses the job. See docs/reference/programs.md. */
 import { inputRegion, type PinnedProgram, type TaskResult } from "@conun/vm";
 import { DIFFERENCES, taskSeed, withClockStart, withMovableClock } from "@conun/vm/internal";
+import { eitherSignal } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max } from "../../protocol/amounts.ts";
@@ -154,7 +155,7 @@ class DateCheck implements Measurer {
     const region = withClockStart(inputRegion({ stdin, args, seed }), start);
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
-    const signal = AbortSignal.any([this.#stopped.signal, ...(this.#options.signal ? [this.#options.signal] : [])]);
+    const signal = eitherSignal(this.#stopped, this.#options.signal);
     const run = { program: this.#program, region, limits, isProbe: true, signal };
     const result = await unlessUnable(() => this.#runtime.run(run));
     if (result === undefined) return undefined;

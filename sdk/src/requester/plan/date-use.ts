@@ -1,5 +1,6 @@
 /** Whether a task's result follows today's date, which the sandbox does not know. See docs/reference/programs.md. */
-import { changesOf, type Era, type Eras, isSameBytes, type Outcome, PRECISION_LOSS } from "./dated-outputs.ts";
+import { equalBytes } from "@conun/vm/internal";
+import { changesOf, type Era, type Eras, type Outcome, PRECISION_LOSS } from "./dated-outputs.ts";
 
 /**
  * Seconds added to an era. They reach far enough to move the first number of a linear generator, but stay within the
@@ -22,7 +23,7 @@ export async function followsDate(
   runAt: RunAt,
   threads: number,
 ): Promise<boolean> {
-  if (own.kind === today.kind && own.code === today.code && isSameBytes(own.output, today.output)) return false;
+  if (own.kind === today.kind && own.code === today.code && equalBytes(own.output, today.output)) return false;
   const early = await runAt(eras.early);
   if (early === undefined) return false;
   let changes = changesOf({ own, early, today }, eras);

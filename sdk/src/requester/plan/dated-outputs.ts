@@ -1,5 +1,6 @@
 /** Compares what one task gives under different wall clocks. */
 import type { TaskResult } from "@conun/vm";
+import { equalBytes } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/internal/pack";
 import { arrayReader } from "./number-arrays.ts";
 
@@ -58,9 +59,6 @@ function partsOf({ kind, code, output }: Outcome): Uint8Array[] {
   return [new TextEncoder().encode(`${kind} ${code}`), stdout, ...contents];
 }
 
-export const isSameBytes = (one: Uint8Array, other: Uint8Array): boolean =>
-  one.length === other.length && one.every((byte, at) => byte === other[at]);
-
 const latin1 = (bytes: Uint8Array): string => new TextDecoder("latin1").decode(bytes);
 const isBinary = (bytes: Uint8Array): boolean =>
   bytes.includes(0) || new TextDecoder().decode(bytes).includes("\uFFFD");
@@ -77,7 +75,7 @@ export function changesOf(outcomes: Readonly<Record<Era, Outcome>>, eras: Eras):
   const partAt = (parts: readonly Uint8Array[], place: number): Uint8Array => parts[place] ?? new Uint8Array(0);
   return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).flatMap((_, place) => {
     const versions = all.map((parts) => partAt(parts, place));
-    if (versions.every((version) => isSameBytes(version, partAt(versions, 0)))) return [];
+    if (versions.every((version) => equalBytes(version, partAt(versions, 0)))) return [];
     const isFile = place > 1;
     const readArray = versions.some(isBinary) ? arrayReader(versions) : undefined;
     const read = readArray ?? (isFile && versions.some((file) => file.includes(0)) ? oneToken : textTokens);
