@@ -53,14 +53,22 @@ function scripts(language: "python" | "javascript", source: string) {
   return { run, expectAll };
 }
 
-/** A program from no script, which prints the 8 bytes of an expression of the Unix time `$now` after some rounds of a loop. */
+const RANDOM_IMPORT = '(import "wasi_snapshot_preview1" "random_get" (func $draw (param i32 i32) (result i32)))';
+const DRAW = "(drop (call $draw (i32.const 0) (i32.const 8))) (local.set $drawn (i64.load (i32.const 0)))";
+
+/**
+ * A program from no script, which prints the 8 bytes of an expression of the Unix time `$now` after some rounds of a loop.
+ * If the expression names `$drawn`, that is a number from the task's seed.
+ */
 const prebuilt = (expression: string, rounds = 1) =>
   loadProgram(
     wat(`(module
       (import "wasi_snapshot_preview1" "clock_time_get" (func $read (param i32 i64 i32) (result i32)))
       (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
+      ${expression.includes("$drawn") ? RANDOM_IMPORT : ""}
       (memory (export "memory") 1) (data (i32.const 8) "\\00\\00\\00\\00\\08")
-      (func (export "_start") (local $now i64) (local $round i32)
+      (func (export "_start") (local $now i64) (local $drawn i64) (local $round i32)
+        ${expression.includes("$drawn") ? DRAW : ""}
         (loop $work (br_if $work (i32.lt_u (local.tee $round (i32.add (local.get $round) (i32.const 1))) (i32.const ${rounds}))))
         (drop (call $read (i32.const 0) (i64.const 1) (i32.const 0)))
         (local.set $now (i64.div_u (i64.load (i32.const 0)) (i64.const 1000000000)))
@@ -87,9 +95,21 @@ describe("the check for use of today's date", function () {
     expect(error.hint).to.contain("Pass the date as an argument");
   });
 
-  it("accepts a prebuilt program that seeds a generator, or has the clock's start as a constant", async () => {
-    const drawn = "(i64.rem_u (i64.mul (local.get $now) (i64.const 16807)) (i64.const 2147483647))";
-    for (const expression of [`(i64.div_u ${drawn} (i64.const 357913942))`, "(i64.const 946684800000000000)"])
+  const drawnFrom = (seed: string, below: number) =>
+    `(i64.rem_u (i64.shr_u (i64.mul ${seed} (i64.const 0x9e3779b97f4a7c15)) (i64.const 32)) (i64.const ${below}))`;
+
+  it("refuses a prebuilt program that seeds a generator from its clock, which is the same in every task", async () => {
+    const ignoringSeed = "(i64.add (local.get $now) (i64.and (local.get $drawn) (i64.const 0)))";
+    for (const expression of [drawnFrom("(local.get $now)", 6), drawnFrom(ignoringSeed, 1_000_000)]) {
+      const { error } = await check(await prebuilt(expression), [""]);
+      expect(error?.details, expression).to.deep.equal({ task: 0, difference: "clockSeed" });
+      expect(error.hint).to.contain("system's random source");
+    }
+  });
+
+  it("accepts a prebuilt program that also uses its seed, prints a stamp, or has the clock's start as a constant", async () => {
+    const mixed = drawnFrom("(i64.add (local.get $now) (local.get $drawn))", 1_000_000);
+    for (const expression of [mixed, "(local.get $now)", "(i64.const 946684800000000000)"])
       expect((await check(await prebuilt(expression), [""])).error, expression).to.equal(undefined);
   });
 

@@ -1,6 +1,6 @@
 /** Chooses the tasks that run again with another wall clock, and refuses the job. See docs/reference/programs.md. */
 import { inputRegion, type PinnedProgram, type TaskResult } from "@conun/vm";
-import { DIFFERENCES, taskSeed, withClockStart, withMovableClock } from "@conun/vm/internal";
+import { DIFFERENCES, keccak, taskSeed, withClockStart, withMovableClock } from "@conun/vm/internal";
 import { eitherSignal } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
@@ -10,8 +10,9 @@ import type { Measurement, Trial, TriedTask } from "../local/measure.ts";
 import type { TaskRuntime } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../local/short-run.ts";
 import type { EstimateOptions } from "../options.ts";
+import { seedsFromFixedClock } from "./clock-seed.ts";
 import { followsDate, type RunAt } from "./date-use.ts";
-import { type Eras, erasAt } from "./dated-outputs.ts";
+import { type Eras, erasAt, isSameOutcome } from "./dated-outputs.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import { type Measuring, PYTHON_CLIENT } from "./measuring.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
@@ -25,7 +26,7 @@ const STEP_MARGIN = 2n;
 type Measurer = Pick<Measuring, "first" | "largest" | "stop">;
 
 /**
- * A measurer that also throws `PROGRAM_REFUSED` if a task's result follows the date, unless `trial` is false.
+ * A measurer that also throws `PROGRAM_REFUSED` if a task's result follows the date or a fixed seed from the clock, unless `trial` is false.
  *
  * @param now The real time in milliseconds.
  */
@@ -123,10 +124,16 @@ class DateCheck implements Measurer {
   ): Promise<void> {
     if (task === undefined || !hasSucceeded(own) || this.#checked.has(own.task)) return;
     this.#checked.add(own.task);
-    const runAt: RunAt = (start) => this.#run(task, STEP_MARGIN * max(SHORT_STEPS, own.steps), start);
+    const steps = STEP_MARGIN * max(SHORT_STEPS, own.steps);
+    const runAt: RunAt = (start) => this.#run(task, steps, start);
     const today = (await started) ?? (await runAt(this.#eras.today));
+    if (today === undefined || isSameOutcome(own, today)) return;
     const threads = isLong(own) ? this.#runtime.threads : 1;
-    if (today && (await followsDate({ own, today }, this.#eras, runAt, threads))) throw refusal(own.task);
+    if (await followsDate({ own, today }, this.#eras, runAt, threads)) throw dateRefusal(own.task);
+    const reseeded = this.#program.info.imports.includes("wasi_snapshot_preview1.random_get")
+      ? (round: number) => this.#run(task, steps, this.#eras.own, keccak(taskSeed(round)))
+      : undefined;
+    if (await seedsFromFixedClock(own, this.#eras, { at: runAt, reseeded })) throw seedRefusal(own.task);
   }
 
   /** A trial that also checks the first of its running tasks. The run with today's clock starts as soon as a thread is free. */
@@ -150,9 +157,14 @@ class DateCheck implements Measurer {
     return { running: trial.running, ended, checked, stop: () => this.stop() };
   }
 
-  async #run({ index, task }: SizedTask, steps: bigint, start: number): Promise<TaskResult | undefined> {
+  async #run(
+    { index, task }: SizedTask,
+    steps: bigint,
+    start: number,
+    otherSeed?: Uint8Array,
+  ): Promise<TaskResult | undefined> {
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
-    const region = withClockStart(inputRegion({ stdin, args, seed }), start);
+    const region = withClockStart(inputRegion({ stdin, args, seed: otherSeed ?? seed }), start);
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
     const signal = eitherSignal(this.#stopped, this.#options.signal);
@@ -165,9 +177,16 @@ class DateCheck implements Measurer {
   }
 }
 
-function refusal(task: number): Error {
+function dateRefusal(task: number): Error {
   const { cause, remedy } = DIFFERENCES.date;
   const message = `Task ${task} gives another result when the clock shows another year. ${cause}`;
   const hint = `${remedy} If the result is right in any year, add --allow-failures (trial: false).`;
   return failure("PROGRAM_REFUSED", message, { hint, details: { task, difference: "date" } });
+}
+
+function seedRefusal(task: number): Error {
+  const message = `Task ${task} seems to seed its random numbers from the clock. This program's clock is the same in every task and every job, so they would all draw the same sample.`;
+  const hint =
+    "Seed from the system's random source, such as getentropy in C, the unseeded generator in Go or the rand crate in Rust, or from an argument. If equal samples do no harm, add --allow-failures (trial: false).";
+  return failure("PROGRAM_REFUSED", message, { hint, details: { task, difference: "clockSeed" } });
 }

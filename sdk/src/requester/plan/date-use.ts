@@ -1,5 +1,4 @@
 /** Whether a task's result follows today's date, which the sandbox does not know. See docs/reference/programs.md. */
-import { equalBytes } from "@conun/vm/internal";
 import { changesOf, type Era, type Eras, type Outcome, PRECISION_LOSS } from "./dated-outputs.ts";
 
 /**
@@ -14,7 +13,7 @@ export type RunAt = (start: number) => Promise<Outcome | undefined>;
 /**
  * Whether some part of the output changes with the decade, and hardly within a day. A seed changes it either way.
  *
- * @param outcomes What the task gives with the sandbox's clock and with today's.
+ * @param outcomes What the task gives with the sandbox's clock and with today's. They differ.
  * @param threads How many runs may go on at once.
  */
 export async function followsDate(
@@ -23,7 +22,6 @@ export async function followsDate(
   runAt: RunAt,
   threads: number,
 ): Promise<boolean> {
-  if (own.kind === today.kind && own.code === today.code && equalBytes(own.output, today.output)) return false;
   const early = await runAt(eras.early);
   if (early === undefined) return false;
   let changes = changesOf({ own, early, today }, eras);

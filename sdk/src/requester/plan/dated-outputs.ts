@@ -28,6 +28,8 @@ const ORIGINS = [
 ] as const;
 /** A number is near another within this share of the distance between the eras. An age may move by 1 of 19 years. */
 const NEAR = 1 / 15;
+/** How far, in decimal digits, a stamp's change may be from the clock's. A Unix time in nanoseconds is rounded as a float. */
+const STEP_TOLERANCE = 1e-6;
 const NUMBER = /(\d+(?:\.\d+)?(?:e[-+]?\d+)?)/i;
 /** The bytes of a dBASE file, as in a shapefile, that hold the day on which it was written. */
 const DBASE_STAMP = [1, 4] as const;
@@ -37,6 +39,9 @@ export function erasAt(now: number): Eras {
   const midnight = Math.ceil(now / 1000 / DAY) * DAY;
   return { own: OWN, early: EARLY, today: (midnight - OWN) % (7 * DAY) === 0 ? midnight + DAY : midnight };
 }
+
+export const isSameOutcome = (one: Outcome, other: Outcome): boolean =>
+  one.kind === other.kind && one.code === other.code && equalBytes(one.output, other.output);
 
 /** The numbers of a part of the output, and what stands between them. */
 type Tokens = readonly (string | number)[];
@@ -69,10 +74,32 @@ const textTokens = (bytes: Uint8Array): Tokens =>
 /** A binary file of another format is one token. A stamp in it changes within a day, so it does not pass for a date. */
 const oneToken = (bytes: Uint8Array): Tokens => [latin1(bytes)];
 
+const partAt = (parts: readonly Uint8Array[], place: number): Uint8Array => parts[place] ?? new Uint8Array(0);
+
+/**
+ * Whether text or an array of numbers has changed in more than its stamps, in a run that started some minutes later.
+ * Other binary data does not count, since a stamp may change its checksums and its compressed parts.
+ */
+export function changesBeyondStamps(own: Outcome, shifted: Outcome, minutes: number): boolean {
+  const isStep = (difference: number): boolean =>
+    [minutes, 60 * minutes].some((step) => {
+      const digits = Math.log10(difference / step);
+      return Math.abs(digits - Math.max(0, Math.round(digits))) < STEP_TOLERANCE;
+    });
+  const all = [own, shifted].map(partsOf);
+  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).some((_, place) => {
+    const versions = all.map((parts) => partAt(parts, place));
+    const read = versions.some(isBinary) ? arrayReader(versions) : textTokens;
+    const [before = [], after = []] = versions.map((version): Tokens => read?.(version) ?? []);
+    const hasChanged = (token: Tokens[number], at: number): boolean =>
+      !Object.is(token, after[at]) && !isStep(Number(after[at]) - Number(token));
+    return before.length !== after.length || before.some(hasChanged);
+  });
+}
+
 /** The parts that differ between the eras in more than their stamps. */
 export function changesOf(outcomes: Readonly<Record<Era, Outcome>>, eras: Eras): Change[] {
   const all = [outcomes.own, outcomes.early, outcomes.today].map(partsOf);
-  const partAt = (parts: readonly Uint8Array[], place: number): Uint8Array => parts[place] ?? new Uint8Array(0);
   return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).flatMap((_, place) => {
     const versions = all.map((parts) => partAt(parts, place));
     if (versions.every((version) => equalBytes(version, partAt(versions, 0)))) return [];
