@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { strToU8, zipSync } from "fflate";
-import { findDeclaration } from "../src/node/requirements/declared.ts";
+import { findDeclaration, withoutHeaderSecrets } from "../src/node/requirements/declared.ts";
 import { packagesFor } from "../src/node/requirements/packages.ts";
 import { PROVIDED } from "../src/node/requirements/provided.ts";
 import { satisfies } from "../src/node/requirements/versions.ts";
@@ -244,5 +244,18 @@ describe("an installed version", () => {
 
   it("meets none if PEP 440 does not allow it, as with some of conda's", () => {
     expect(satisfies("9e", ">=1")).to.equal(false);
+  });
+});
+
+describe("a script in a legacy encoding", () => {
+  const script = (index: string) =>
+    Buffer.from(`# coding: latin-1\n# /// script\n# index = "${index}"\n# ///\nprint("\xe9")\n`, "latin1");
+
+  it("is sent unchanged, or refused if its header has credentials to remove", () => {
+    const plain = script("https://example.org/simple");
+    expect(withoutHeaderSecrets(plain, "a.py")).to.equal(plain);
+    expect(() => withoutHeaderSecrets(script("https://me:word@example.org/simple"), "a.py")).to.throw(
+      "a.py is not text in the encoding UTF-8",
+    );
   });
 });

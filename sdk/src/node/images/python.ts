@@ -56,7 +56,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
       { bytes: content },
     ]),
   );
-  const sent = withoutHeaderSecrets(bytes);
+  const sent = withoutHeaderSecrets(bytes, path);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent, path)));
   entries.set(SITE_CUSTOMIZE, textEntry(SCRIPT_STARTUP));
   // Python reads only UTF-8, which the original may not be.

@@ -58,15 +58,21 @@ export const withoutSecrets = (text: string): string =>
 export const withVariables = (text: string): string =>
   text.replace(/\$\{(\w+)\}/g, (whole, name: string) => process.env[name] ?? whole);
 
-/** A script as workers get it. Only this machine needs the credentials of the indexes in its header. */
-export function withoutHeaderSecrets(script: Uint8Array): Uint8Array {
-  const text = searchableText(script);
-  const cleaned = text.replace(LOOSE_HEADER, withoutSecrets);
-  return cleaned === text ? script : new TextEncoder().encode(cleaned);
+/**
+ * A script as workers get it. Only this machine needs the credentials of the indexes in its header.
+ *
+ * @throws ConunError `ARGUMENT_INVALID` if it has such credentials and is in a legacy encoding, which rewriting would corrupt.
+ */
+export function withoutHeaderSecrets(script: Uint8Array, name: string): Uint8Array {
+  const [header = ""] = LOOSE_HEADER.exec(searchableText(script)) ?? [];
+  if (withoutSecrets(header) === header) return script;
+  return new TextEncoder().encode(decodeText(script, name).replace(LOOSE_HEADER, withoutSecrets));
 }
 
 export const withoutModuleSecrets = (modules: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> =>
-  new Map([...modules].map(([path, bytes]) => [path, path.endsWith(".py") ? withoutHeaderSecrets(bytes) : bytes]));
+  new Map(
+    [...modules].map(([path, bytes]) => [path, path.endsWith(".py") ? withoutHeaderSecrets(bytes, path) : bytes]),
+  );
 
 /** As `findDeclaration`, with a warning if a script has a header that is not well-formed. */
 export async function reviewDeclaration(

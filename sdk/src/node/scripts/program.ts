@@ -83,7 +83,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   if (found === undefined) requireNoSecretValue(place, options, () => "The script");
   const required =
     written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
-  const sent = written === "python" ? { ...source, bytes: withoutHeaderSecrets(source.bytes) } : source;
+  const sent = written === "python" ? { ...source, bytes: withoutHeaderSecrets(source.bytes, source.name) } : source;
   return programOf(sent, {
     ...{ language, files, required, snapshot, reuse: options.reuse },
     modules: modules && withoutModuleSecrets(modules),
