@@ -36,7 +36,7 @@ const task = (number, program = PROGRAM, pages = "1") => ({
 });
 
 /** A session with a coordinator that says what the test wants. Node has no page workers: tasks run until they are ended. */
-async function connect(chainId = 1) {
+async function connect(chainId = 1, protocol = PROTOCOL_VERSION) {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
   await once(server, "listening");
   const url = `http://127.0.0.1:${server.address().port}`;
@@ -63,7 +63,8 @@ async function connect(chainId = 1) {
     await until("the node's answers", () => heard.length >= 2 + count);
     return heard.slice(2).map(({ type, task, hold }) => `${type} ${task ?? hold?.reason}`);
   };
-  say(CHALLENGE, { type: "statement", statement: STATEMENT }, { type: "program", id: PROGRAM });
+  const challenge = { ...CHALLENGE, terms: { ...CHALLENGE.terms, protocol } };
+  say(challenge, { type: "statement", statement: STATEMENT }, { type: "program", id: PROGRAM });
   const close = async () => {
     socket.terminate();
     server.close();
@@ -83,6 +84,21 @@ describe("a browser's session with a public coordinator", () => {
     await using node = await connect(2);
     await once(node.socket, "close");
     expect([await node.ended, node.heard]).to.deep.equal(["foreign", []]);
+  });
+
+  it("signs nothing for a coordinator of another protocol, and names the side to upgrade", async () => {
+    for (const [protocol, ending] of [
+      [PROTOCOL_VERSION - 1, "upgradeCoordinator"],
+      [PROTOCOL_VERSION + 1, "upgradePage"],
+    ] as const) {
+      await using node = await connect(1, protocol);
+      await until(
+        "the node answers or leaves",
+        () => node.heard.length > 0 || node.socket.readyState === WebSocket.CLOSED,
+      );
+      expect(node.heard).to.deep.equal([]);
+      expect(await node.ended).to.equal(ending);
+    }
   });
 
   it("ends its tasks and takes no more while the owner's rules forbid computing", async () => {

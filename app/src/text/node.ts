@@ -19,6 +19,10 @@ export const nodeWords = texts({
     away: "The coordinator is not responding. Retrying automatically.",
     busy: "The coordinator has no room for this device now. Retrying automatically.",
     invalid: "This page and the coordinator do not understand each other. Retrying; reloading the page may help.",
+    upgradePage:
+      "This page is older than the coordinator. Reload it. If this message stays, the site's operator must upgrade CONUN.",
+    upgradeCoordinator:
+      "The coordinator is older than this page, and its owner must upgrade CONUN. Retrying automatically.",
     excluded: "The coordinator has excluded this device for a wrong result. You keep what was already paid.",
     replaced: "Another device has joined with this key. Reload the page to continue here.",
     foreign: "This coordinator pays on another network, so this device does not work for it.",
@@ -47,6 +51,10 @@ export const nodeWords = texts({
     away: "코디네이터가 응답하지 않습니다. 자동으로 다시 연결합니다.",
     busy: "지금은 코디네이터에 자리가 없습니다. 자동으로 다시 연결합니다.",
     invalid: "이 페이지와 코디네이터의 통신이 맞지 않아 다시 시도합니다. 새로 고치면 해결될 수 있습니다.",
+    upgradePage:
+      "이 페이지가 코디네이터보다 오래된 버전입니다. 새로 고치세요. 그래도 같으면 사이트 운영자가 CONUN을 업그레이드해야 합니다.",
+    upgradeCoordinator:
+      "코디네이터가 이 페이지보다 오래된 버전이어서, 그 소유자가 CONUN을 업그레이드해야 합니다. 자동으로 다시 연결합니다.",
     excluded: "틀린 결과 때문에 코디네이터가 이 기기를 제외했습니다. 이미 받은 금액은 그대로입니다.",
     replaced: "다른 기기가 이 열쇠로 참여했습니다. 여기서 계속하려면 새로 고치세요.",
     foreign: "이 코디네이터는 다른 네트워크에서 지급하므로, 이 기기는 그 일을 하지 않습니다.",

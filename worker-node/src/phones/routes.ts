@@ -1,6 +1,7 @@
 import { timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { listenerOf, reply, type ServeAppOptions } from "@conun/cli-kit/internal";
+import { PROTOCOL_HEADER, protocolMismatch } from "@conun/sdk/internal";
 import { z } from "zod";
 import type { Crew } from "./crew.ts";
 import { readReport, writePile } from "./wire.ts";
@@ -22,7 +23,7 @@ const refusal = (status: number, message: string): Response => Response.json({ m
 class TooLarge extends Error {}
 
 /**
- * What phones ask their worker, each time with the crew's token:
+ * What phones ask their worker, each time with the crew's token and their protocol number:
  *
  * - `POST join`: `{ name, memoryBytes, phone? }`, gives `{ phone }`, its id.
  * - `POST tasks?phone=ID`: takes what it has done, gives the next tasks; waits for some if there are none.
@@ -37,6 +38,10 @@ export async function phoneRoutes(crew: Crew): Promise<NonNullable<ServeAppOptio
           ? next()
           : refusal(401, "Scan the worker's code again."),
       )
+      .use(async (c, next) => {
+        const mismatch = protocolMismatch(c.req.header(PROTOCOL_HEADER), { own: "the worker", peer: "this page" });
+        return mismatch === undefined ? next() : refusal(426, mismatch);
+      })
       .post(`${AT}join`, async (c) => {
         const { name, memoryBytes, phone } = joinSchema.parse(JSON.parse((await read(c.env.incoming)).toString()));
         const joined = crew.join(name, memoryBytes, phone);

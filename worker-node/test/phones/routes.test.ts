@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { WorkerError } from "../../src/errors.ts";
 import { isNear, lanAddress, nearAddresses, withoutSecrets } from "../../src/phones/address.ts";
@@ -24,7 +25,7 @@ describe("what phones ask their worker", () => {
   let url: string;
 
   const ask = (path: string, options: RequestInit = {}, token = TOKEN) =>
-    fetch(`${url}phones/${path}`, { ...options, headers: { authorization: `Bearer ${token}` } });
+    fetch(`${url}phones/${path}`, { ...options, headers: { ...PROTOCOL_HEADERS, authorization: `Bearer ${token}` } });
   const join = (body: unknown, token?: string) => ask("join", { method: "POST", body: JSON.stringify(body) }, token);
   const report = (answers: readonly unknown[], pile = 0, outputs: readonly Uint8Array<ArrayBuffer>[] = []) => {
     const form = new FormData();
@@ -54,6 +55,15 @@ describe("what phones ask their worker", () => {
     }
     expect((await fetch(`${url}phones/join`)).status).to.equal(401);
     expect((await fetch(`${url}index.html`)).status).to.equal(404);
+  });
+
+  it("gives nothing to a page of another release", async () => {
+    for (const path of ["join", "tasks?phone=1"]) {
+      const headers = { authorization: `Bearer ${TOKEN}` };
+      const response = await fetch(`${url}phones/${path}`, { method: "POST", body: "{}", headers });
+      expect(response.status, path).to.equal(426);
+      expect((await response.json()).message).to.include("Upgrade CONUN on this page: it has protocol 1");
+    }
   });
 
   it("hands out tasks with their inputs and program, and takes the answers", async () => {

@@ -1,3 +1,4 @@
+import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import type { TaskLimits } from "@conun/vm";
 import type { Computed } from "../../../compute/computer.ts";
 
@@ -41,7 +42,7 @@ interface PileHead {
   }[];
 }
 
-/** The worker refuses this device: its code is not valid any more, or it gave a wrong answer. */
+/** The worker refuses this device: its code is not valid any more, it gave a wrong answer, or its page is of another release. */
 export class Refused extends Error {
   readonly status: number;
 
@@ -100,7 +101,7 @@ export class Crew {
   }
 
   async #ask(path: string, options: RequestInit): Promise<Response> {
-    const headers = { authorization: `Bearer ${this.#token}` };
+    const headers = { ...PROTOCOL_HEADERS, authorization: `Bearer ${this.#token}` };
     const response = await fetch(`./phones/${path}`, {
       ...options,
       headers,

@@ -10,6 +10,13 @@ import { Device } from "../device.tsx";
 import { hold } from "../power.ts";
 import { Helper } from "./helper.ts";
 
+/** The text for each HTTP status with which the worker refuses a device. */
+const REFUSALS: Readonly<Record<number, "code" | "dropped" | "reload">> = {
+  401: "code",
+  410: "dropped",
+  426: "reload",
+};
+
 /** What goes on, in a line. */
 function Now({ of: { state, task, refusal } }: { readonly of: Helper }): JSX.Element | string {
   const job = task.value?.job;
@@ -28,7 +35,7 @@ function Now({ of: { state, task, refusal } }: { readonly of: Helper }): JSX.Ele
     case "held":
       return t[hold.value ?? "waiting"];
     case "refused":
-      return refusal.value === 401 ? t.code : refusal.value === 410 ? t.dropped : t.nobody;
+      return t[REFUSALS[refusal.value ?? 0] ?? "nobody"];
     default:
       return t[state.value];
   }

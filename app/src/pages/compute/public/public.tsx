@@ -53,6 +53,7 @@ function AtWork({ url }: { readonly url: string }): JSX.Element {
   const node = useMemo(() => new BrowserNode(url), [url]);
   const runs = node.pause.value !== "off";
   const isOver = isFinal(node.offline.value);
+  const isStuck = isOver || node.offline.value === "away" || node.offline.value === "upgradeCoordinator";
   // Browsers freeze hidden pages, so those keep neither the connection nor the other windows waiting.
   useWhile(visible.value, (over) => node.run(over));
   useWhile(runs && !isOver, stayOn);
@@ -64,7 +65,7 @@ function AtWork({ url }: { readonly url: string }): JSX.Element {
         {...stateOf(node)}
         runs={runs}
         toggle={() => computeFor(runs ? undefined : url)}
-        leave={isOver || node.offline.value === "away" ? () => go("/earn") : undefined}
+        leave={isStuck ? () => go("/earn") : undefined}
         seeds={node.seeds.value}
         tasks={statement?.tasks}
         earned={statement?.earned}

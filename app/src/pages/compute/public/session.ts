@@ -15,8 +15,11 @@ import {
 import type { Key } from "../../../wallet/pocket.ts";
 import { Tasks, type TasksOptions } from "./tasks.ts";
 
-/** Why a connection ended. `away` is any loss of it; `foreign` is a coordinator that pays on another chain. */
-export type Ending = keyof typeof CLOSE | "away" | "foreign";
+/**
+ * Why a connection ended. `away` is any loss of it; `foreign` is a coordinator that pays on another chain. `upgradePage` and
+ * `upgradeCoordinator` name the side with the lower protocol number.
+ */
+export type Ending = keyof typeof CLOSE | "away" | "foreign" | "upgradePage" | "upgradeCoordinator";
 
 export interface SessionOptions extends Omit<TasksOptions, "send"> {
   readonly url: string;
@@ -63,6 +66,8 @@ export async function runSession(options: SessionOptions, signal: AbortSignal): 
       options.onStatement(said.statement);
       unsubscribe ??= options.pause.subscribe((reason) => tasks.setPaused(reason !== undefined));
     } else if (said.type !== "challenge") tasks.receive(said, payload);
+    else if (said.terms.protocol > PROTOCOL_VERSION) end("upgradePage");
+    else if (said.terms.protocol < PROTOCOL_VERSION) end("upgradeCoordinator");
     else if (said.terms.network.chainId === options.chainId) greet(said.nonce, said.terms);
     else end("foreign");
   };
