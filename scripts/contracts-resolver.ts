@@ -15,8 +15,7 @@ await main(async () => {
     allowPositionals: true,
     options: STEP_OPTIONS,
   });
-  const [asked, address, ...slashes] = positionals;
-  const what = asked === "void" ? "disable" : asked;
+  const [what, address, ...slashes] = positionals;
   if (what !== "add" && what !== "disable" && what !== "dismiss" && what !== "overturn") {
     throw new Error("say what to do with the resolver: add or disable it, dismiss it, or overturn its slashes");
   }

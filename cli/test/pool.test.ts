@@ -40,6 +40,8 @@ describe("conun pool", function () {
       platform: "linux/amd64",
       threads: 8,
       memory: 2 ** 34,
+      disk: 2 ** 36,
+      inputs: 2 ** 33,
       gpus: [{ model: "A100", memory: 2 ** 35 }],
     };
     await setWorkerProfile(client, { profile: { containers } });

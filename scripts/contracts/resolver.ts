@@ -22,7 +22,7 @@ export type NextStep =
 export async function nextStep(
   provider: Provider,
   { market, registry, timelock }: Deployment,
-  what: "add" | "disable" | "void" | "dismiss",
+  what: "add" | "disable" | "dismiss",
   resolver: Address,
 ): Promise<NextStep> {
   const status = Number(await reader(provider, market, jobMarketAbi)("resolverStatus", resolver));

@@ -165,8 +165,8 @@ describe("jobs in a pool", function () {
 
     it("needs a GPU of the maker that the image is built for", async () => {
       const offers = {
-        "a new AMD worker": { gpus: [{ model: "RX 7900", memory: 1, maker: "AMD" }] },
-        "an older AMD worker": { gpus: [{ model: "Radeon RX 7900", memory: 1 }] },
+        "a named maker": { gpus: [{ model: "RX 7900", memory: 1, maker: "AMD" }] },
+        "an AMD model": { gpus: [{ model: "Radeon RX 7900", memory: 1 }] },
         "an NVIDIA worker": { gpus: [{ model: "A100", memory: 1 }], nvidia: { driver: 580 } },
         "an unknown card": { gpus: [{ model: "A100", memory: 1 }] },
       };
@@ -191,8 +191,8 @@ describe("jobs in a pool", function () {
         await setWorkerProfile(operator, { profile });
       }
       expect(verdicts).to.deep.equal({
-        "a new AMD worker": "POOL_UNFIT no NVIDIA GPU, fits",
-        "an older AMD worker": "POOL_UNFIT no NVIDIA GPU, fits",
+        "a named maker": "POOL_UNFIT no NVIDIA GPU, fits",
+        "an AMD model": "POOL_UNFIT no NVIDIA GPU, fits",
         "an NVIDIA worker": "fits, POOL_UNFIT no AMD GPU",
         "an unknown card": "fits, fits",
       });

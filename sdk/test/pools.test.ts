@@ -29,7 +29,14 @@ import { encodeExtension, lotteryBlocksOf } from "../src/protocol/index.ts";
 const codeOf = (promise: Promise<unknown>) => promise.then(() => "no error").catch((error) => error.code);
 const PROFILE = {
   publicKey: "a2V5",
-  containers: { platform: "linux/amd64", threads: 8, memory: 2 ** 34, gpus: [{ model: "A100", memory: 2 ** 35 }] },
+  containers: {
+    platform: "linux/amd64",
+    threads: 8,
+    memory: 2 ** 34,
+    disk: 2 ** 36,
+    inputs: 2 ** 33,
+    gpus: [{ model: "A100", memory: 2 ** 35 }],
+  },
 };
 
 describe("worker pools", function () {

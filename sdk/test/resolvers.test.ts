@@ -116,7 +116,7 @@ describe("resolvers: a second version of the machine beside the first", function
     const { timelock } = bench.deployment as unknown as { timelock: Address };
     for (const data of [schedule(0), execute]) await treasury.tx?.send({ to: timelock, data, kind: "decision" });
   };
-  const decide = (what: "add" | "void" | "dismiss", resolver: Address): Promise<void> =>
+  const decide = (what: "add" | "disable" | "dismiss", resolver: Address): Promise<void> =>
     carryOut(resolverDecision(what, treasury.deployment.market, resolver));
   const deploy = async (name: string, ...given: unknown[]): Promise<Address> => {
     const { bytecode, abi } = artifactOf(name);
@@ -275,7 +275,7 @@ describe("resolvers: a second version of the machine beside the first", function
 
     // The first is closed: it gets no new work, and what it judged stands unless governance says otherwise.
     expect(await getResolverClosed(stranger, { resolver: first })).to.equal(false);
-    await decide("void", first);
+    await decide("disable", first);
     expect(await getResolverClosed(stranger, { resolver: first })).to.equal(true);
     expect(await getResolverStatus(stranger, { resolver: first })).to.equal("added");
     await refused(work(open, old, 2n), "ResolverVoid");

@@ -131,8 +131,8 @@ describe("deployment to a public network, rehearsed under its chain id", functio
     expect(await decide("--send")).to.match(/^0 carried out by 0x/);
     expect(await stands()).to.include("added, jobs can name it");
     expect(await nextStep(provider, deployment, "add", resolver)).to.deep.equal({ step: "none", why: "it is added" });
-    expect(await nextStep(provider, deployment, "void", resolver)).to.have.property("step", "schedule");
-    for (const what of ["add", "void"] as const) {
+    expect(await nextStep(provider, deployment, "disable", resolver)).to.have.property("step", "schedule");
+    for (const what of ["add", "disable"] as const) {
       const refused = nextStep(provider, deployment, what, deployment.token).then(
         String,
         (error: Error) => error.message,

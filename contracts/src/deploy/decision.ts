@@ -72,7 +72,6 @@ export const upgradeDecision = (upgrade: Upgrade): Decision => batchDecision(upg
 const RESOLVER_CALLS = {
   add: "addResolver",
   disable: "voidResolver",
-  void: "voidResolver",
   dismiss: "dismissResolver",
 };
 
@@ -82,13 +81,9 @@ export const successorDecision = (failed: Address, next: Address): Decision =>
 
 /**
  * The timelock's decision to add a resolver to the market, to disable it for new work, or to dismiss it from what it has begun.
- * Each is done once, so no salt tells two decisions apart. `void` is an older word for `disable`.
+ * Each is done once, so no salt tells two decisions apart.
  */
-export function resolverDecision(
-  what: "add" | "disable" | "void" | "dismiss",
-  market: Address,
-  resolver: Address,
-): Decision {
+export function resolverDecision(what: "add" | "disable" | "dismiss", market: Address, resolver: Address): Decision {
   return decisionTo(market, new Interface(jobMarketAbi).encodeFunctionData(RESOLVER_CALLS[what], [resolver]));
 }
 

@@ -116,7 +116,4 @@ def is_at(node: Function, code: CodeType) -> bool:
     places = [((line, column), (last, to)) for line, last, column, to in code.co_positions() if column or to]
     whole = (node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset)
     inner = [place for place in places if place != whole]
-    if not inner:  # Python 3.12 gives no place to a constant that is returned
-        other = compile(ast.unparse(bare(node)), "", "eval").co_consts[0]
-        return len({(one.co_code, repr(one.co_consts), one.co_varnames) for one in (code, other)}) == 1
-    return all(begin <= since and until <= end for since, until in inner)
+    return bool(inner) and all(begin <= since and until <= end for since, until in inner)

@@ -18,10 +18,10 @@ export interface ContainerCapacity {
   readonly threads: number;
   /** Bytes. */
   readonly memory: number;
-  /** The highest disk limit of a task, in bytes. Earlier releases publish neither this nor `inputs`. */
-  readonly disk?: number | undefined;
+  /** The highest disk limit of a task, in bytes. */
+  readonly disk: number;
   /** The most bytes of one task's input files. */
-  readonly inputs?: number | undefined;
+  readonly inputs: number;
   /** One entry per device, with its memory in bytes. */
   readonly gpus: readonly {
     readonly model: string;
@@ -49,8 +49,9 @@ function parse(value: unknown) {
     memory: amount,
     gpus,
     nvidia,
-    disk: z.optional(amount),
-    inputs: z.optional(amount),
+    // Profiles stay on the chain, and the earliest ones have neither field.
+    disk: z._default(amount, 0),
+    inputs: z._default(amount, 0),
     mounts: z.optional(z.array(text(32))),
   });
   return z.object({ publicKey: z.optional(text(128)), containers: z.optional(containers) }).safeParse(value);

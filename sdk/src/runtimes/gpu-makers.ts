@@ -13,7 +13,7 @@ const makerOfModel = (name: string): string | undefined => MAKERS.find(({ model 
 export const makerOfGpu = (gpu: { readonly device: string; readonly model: string }): string | undefined =>
   MAKERS.find(({ device }) => device.test(gpu.device))?.maker ?? makerOfModel(gpu.model);
 
-/** Of a card in a profile. Earlier releases publish no makers. */
+/** Of a card in a profile. A worker publishes its maker only if the rest does not show it. */
 export const makerOfOffered = (
   { maker, model }: { readonly maker?: string | undefined; readonly model: string },
   { nvidia }: Pick<ContainerCapacity, "nvidia">,

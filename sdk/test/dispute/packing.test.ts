@@ -43,7 +43,6 @@ describe("disputes: packed calls", () => {
     const selector = compiled("disputeGame").codec.getFunction("packed")?.selector;
     expect(cheapestForm("divide", call, 64n)).to.equal(`${selector}1234567801055f`);
     expect(cheapestForm("divide", call, 40n)).to.equal(call);
-    expect(cheapestForm("divide", call)).to.equal(call);
     expect(cheapestForm("challenge", call, 64n)).to.equal(call);
   });
 });

@@ -187,7 +187,7 @@ export class History {
 
   /** From now on the resolver judges nothing. */
   async void(): Promise<void> {
-    await decide(this.stage, "void", this.#resolver);
+    await decide(this.stage, "disable", this.#resolver);
     await this.stage.travel(90 * 86_400);
     await decide(this.stage, "dismiss", this.#resolver);
   }
@@ -288,7 +288,11 @@ export class History {
   }
 }
 
-async function decide({ chain, deployment }: Stage, what: "add" | "void" | "dismiss", resolver: string): Promise<void> {
+async function decide(
+  { chain, deployment }: Stage,
+  what: "add" | "disable" | "dismiss",
+  resolver: string,
+): Promise<void> {
   const timelock = new At(chain, deployment.timelock, conunTimelockAbi);
   const { schedule, execute } = resolverDecision(what, deployment.market, resolver as Hex);
   for (const data of [schedule(0), execute]) {

@@ -15,7 +15,14 @@ import { encodeContainerProgram } from "../../src/runtimes/index.ts";
 import { publishOutputs, publishProgram } from "../../src/storage/publish/objects.ts";
 import type { Bench } from "./bench.ts";
 
-export const CAPACITY = { platform: "linux/amd64", threads: 4, memory: 8 * 2 ** 30, gpus: [] };
+export const CAPACITY = {
+  platform: "linux/amd64",
+  threads: 4,
+  memory: 8 * 2 ** 30,
+  disk: 2 ** 40,
+  inputs: 2 ** 40,
+  gpus: [],
+};
 
 export const printed = (text, seconds = 1) => ({
   kind: "halted",

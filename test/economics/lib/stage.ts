@@ -143,7 +143,7 @@ export class Stage {
   /** Governance disables the resolver. */
   async voidResolver(): Promise<void> {
     const { market, timelock, disputeGame } = this.deployment;
-    const { schedule, execute } = resolverDecision("void", market, disputeGame as Address);
+    const { schedule, execute } = resolverDecision("disable", market, disputeGame as Address);
     const [from, gas] = [this.address("treasury"), toQuantity(GAS)];
     for (const data of [schedule(0), execute])
       await this.request("eth_sendTransaction", { from, to: timelock, data, gas });

@@ -218,10 +218,7 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     paying: [
       reward("Two of three voters in a quorum job agree on a greedy wrong result (profit of both)", courses.majority),
       reward("Copy a correct result whose worker lost a dispute while offline", courses.silenced.copier),
-      reward(
-        "Challenge an offline worker whose old release does not require challenger commitments",
-        demanded.withheld.watcher,
-      ),
+      reward("Challenge an offline worker that has not yet required challenger commitments", demanded.withheld.watcher),
     ],
     feeRise: Number((courses.challengerBond * 100n) / defence) / 100,
   };

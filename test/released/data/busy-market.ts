@@ -1,6 +1,7 @@
 // One market holds several kinds of data, because each recorded market costs its test a chain, a storage service and a worker.
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Hex } from "@conun/vm";
 import type { Statement } from "../../../worker-node/src/fleet/public/protocol.ts";
 import { mixed, mixer, mixerInput } from "../../lib/programs.ts";
 import { until } from "../../lib/until.ts";
@@ -118,7 +119,7 @@ async function startLongRun({ release, requester, connection, post }: Stage, wor
   writeFileSync(join(requester, "inputs", "seed"), mixerInput(LONG.turns, LONG.value));
   for (const worker of workers) worker.signal("SIGSTOP");
   const segments = ["--segment-steps", LONG.segmentSteps, "--budget", "5", "--no-wait"];
-  const long = await post(["job", "map", "mixer.wasm", "inputs", ...segments, ...SOON_FINAL]);
+  const long = (await post(["job", "map", "mixer.wasm", "inputs", ...segments, ...SOON_FINAL])) as Hex;
 
   const { Conun } = await release.module<typeof import("@conun/sdk/node")>("sdk/src/node/index.ts");
   await using reader = await Conun.connect(connection);

@@ -118,7 +118,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
 
   /** Undefined while containers are off. */
   get status(): ContainerStatus | undefined {
-    if (this.#gpus !== undefined) {
+    if (this.#runtime !== undefined && this.#gpus !== undefined) {
       const { offered: gpus, nvidia, problems } = this.#gpus;
       const { threads, memoryBytes: memory } = this.capacity;
       const gpuProblems = problems.map(({ cause, fix = "" }) => `${cause} ${fix}`.trim());
@@ -129,7 +129,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         threads,
         memory,
         disk: Math.floor(this.parts.config.containers.max_disk_gib * 1024 * MIB),
-        inputs: this.#runtime && this.#roomForInputs(this.#runtime),
+        inputs: this.#roomForInputs(this.#runtime),
         gpus,
         ...(nvidia && { nvidia }),
         ...(problems.length > 0 && { gpuProblems }),

@@ -45,7 +45,8 @@ export function judgeContainerProgram(
   spec: JobSpec,
   program: ContainerProgram,
   machine: Capacity &
-    Pick<ContainerCapacity, "platform" | "nvidia" | "inputs"> & {
+    Pick<ContainerCapacity, "platform" | "nvidia"> & {
+      readonly inputs?: number | undefined;
       readonly freeBytes?: number | undefined;
       readonly hasRunOutOfDisk?: boolean | undefined;
     },

@@ -44,8 +44,8 @@ export function pack(call: Hex): Hex {
  * A call of a resolver in the form that costs less on its chain.
  *
  * @param kind Name of the function.
- * @param dataByte What the resolver says that a byte costs; older ones say nothing, and cannot unpack.
+ * @param dataByte What the resolver says that a byte costs.
  */
-export function cheapestForm(kind: string, call: Hex, dataByte = 0n): Hex {
+export function cheapestForm(kind: string, call: Hex, dataByte: bigint): Hex {
   return dataByte >= DEAR_BYTE && BULKY.includes(kind) ? pack(call) : call;
 }

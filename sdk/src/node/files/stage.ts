@@ -132,7 +132,7 @@ async function fitProgram(
   const asked = { pool: reference, limits: { memoryBytes: limits?.memoryBytes }, signal };
   const { options } = await resolveOptions(conun.client, needed, asked);
   const needs = { pool: Number(options.pool), traits: needed, memoryBytes: options.limits?.memoryBytes ?? 0, signal };
-  const offered = (await ableWorkersOf(conun.client, needs)).map(({ profile }) => profile.containers?.disk ?? 1);
+  const offered = (await ableWorkersOf(conun.client, needs)).flatMap(({ profile }) => profile.containers?.disk ?? []);
   const program = decodeContainerProgram(bytes);
   const isDefault = disk === undefined && program.diskBytes === DEFAULT_DISK_BYTES;
   // Checks and backups need a second machine.

@@ -30,17 +30,10 @@ export interface Fitness {
 export const size = (bytes: number): string =>
   bytes < 2 ** 30 ? `${Math.ceil(bytes / 2 ** 20)} MiB` : `${Number((bytes / 2 ** 30).toFixed(1))} GiB`;
 
-function inputObstacle(bytes: number, { inputs }: ContainerCapacity): string | false {
-  if (inputs === undefined) return "an older release, which takes no input files";
-  return (
-    inputs < bytes && `no room for a task's ${size(bytes)} of input files (free space, or containers.input_cache_gib)`
-  );
-}
-
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
   if (offer === undefined) return ["containers off or broken"];
   const { threads, gpus, gpuMemoryBytes, gpuMaker } = traits.resources;
-  const { diskBytes = 0, inputBytes } = traits;
+  const { diskBytes = 0, inputBytes = 0 } = traits;
   const usable = offer.gpus.filter((gpu) => suits(makerOfOffered(gpu, offer), gpuMaker));
   const fitting = usable.filter(({ memory }) => memory >= gpuMemoryBytes).length;
   const cards = gpus === 1 ? "no GPU" : `fewer than ${gpus} GPUs`;
@@ -51,9 +44,9 @@ function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes
     offer.gpus.length < gpus && cards,
     offer.gpus.length >= gpus && usable.length < gpus && describeOtherMaker(gpuMaker, gpus),
     usable.length >= gpus && fitting < gpus && `${cards} of ${size(gpuMemoryBytes)}`,
-    (offer.disk ?? diskBytes) < diskBytes &&
-      `less than ${size(diskBytes)} of disk for a task (containers.max_disk_gib)`,
-    inputBytes !== undefined && inputObstacle(inputBytes, offer),
+    offer.disk < diskBytes && `less than ${size(diskBytes)} of disk for a task (containers.max_disk_gib)`,
+    offer.inputs < inputBytes &&
+      `no room for a task's ${size(inputBytes)} of input files (free space, or containers.input_cache_gib)`,
     cudaObstacle(traits.cuda, offer.nvidia),
     ...(traits.mounts ?? []).map((name) => !offer.mounts?.includes(name) && `no mount ${name}`),
   ].filter((reason) => typeof reason === "string");

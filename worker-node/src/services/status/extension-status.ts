@@ -69,7 +69,7 @@ export interface PublicStatus {
   readonly pending: string;
   readonly heldBack: string;
   readonly due: string;
-  /** Forfeits of excluded nodes that are still to be burned. A status of an earlier release lacks it. */
+  /** Forfeits of excluded nodes that are still to be burned. The stored status file of 0.2.0 lacks it. */
   readonly toBurn?: string | undefined;
   /** Undefined unless the worker accepts public nodes. */
   readonly live?: LiveFigures | undefined;
