@@ -177,6 +177,17 @@ describe("a closed network's gateways", function () {
   });
   after(() => opened.disposeAsync());
 
+  it("refuse the claims of another release while the network is still open, and take a wallet's posting", async () => {
+    const send = async (name) => {
+      const signer = Wallet.createRandom();
+      await anvil.fund(signer.address, con("1"));
+      const data = MARKET.getFunction(name).selector + "ab".repeat(1000);
+      return sendRaw(validators[0].url, signer, { to: deployment.market, data }, {});
+    };
+    expect((await send("claim")).error?.message).to.include("Upgrade CONUN on this machine: it has protocol 1");
+    for (const name of ["post", "reveal"]) expect(await send(name), name).to.have.property("result");
+  });
+
   it("serve everybody until a validator closes the network, and then end strangers' WebSockets", async () => {
     const { url } = validators[1];
     expect((await upload(url, 10)).status).to.equal(201);
@@ -399,6 +410,15 @@ describe("a closed network's gateways", function () {
     expect((await provider.broadcastTransaction(signed)).from, "the SDK sends its number").to.equal(signer.address);
   });
 
+  it("give a client of another release no budget for a job, but gas", async () => {
+    const [url] = await invite("late");
+    const account = Wallet.createRandom().address;
+    const ask = (purpose) => call(url, "conun_allowance", { account, purpose, amount: toQuantity(con("1")) }, {});
+    expect((await ask("job")).error?.message).to.include("Upgrade CONUN on this machine: it has protocol 1");
+    expect(await getBalance(administrator, { address: account })).to.equal(0n);
+    expect((await ask("gas")).result).to.have.property("hash");
+  });
+
   it("stop a worker's claims at its output quota, and its uploads at twice that", async () => {
     const [url] = await invite("prolific", { stake: "1", outputs: 1000 });
     const put = (bytes) => upload(url, bytes, { "conun-outputs": "1" });
@@ -493,8 +513,10 @@ describe("a closed network's gateways", function () {
     await decide({ kind: "pool", pool: "shared", manager: administrator.address.toLowerCase() });
     return invite(name, { compute: "0", stake: String(con("5")), machines });
   }
-  const call = async (url, method, param) =>
-    (await fetch(url, { method: "POST", body: JSON.stringify({ id: 1, method, params: [param] }) })).json();
+  async function call(url, method, param, headers = PROTOCOL_HEADERS) {
+    const body = JSON.stringify({ id: 1, method, params: [param] });
+    return (await fetch(url, { method: "POST", headers, body })).json();
+  }
   const newMachine = () => ({ owner: Wallet.createRandom(), operator: Wallet.createRandom(), ...newSecretPair() });
   const urlOf = ({ secret }) => `${validators[0].url}/invite/${secret}`;
   /** @returns Its name, or why it was refused. */

@@ -128,7 +128,7 @@ class Service implements StorageService {
         service: "conun-storage",
         protocol: PROTOCOL_VERSION,
         writes,
-        // Output files are a duty, so a worker of another protocol must find this: docs/design/protocol.md.
+        // Without it, a worker of 0.3.0 could not store the output files of a batch that it has claimed: docs/design/protocol.md.
         holdsFiles: true,
         keeper: this.keeper,
         relay: relay !== undefined,

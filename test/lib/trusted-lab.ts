@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Client, findPool } from "@conun/sdk";
+import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import { ZeroAddress } from "ethers";
 import { Access } from "../../network-node/src/access/access.ts";
 import { Gate, liftInvitation } from "../../network-node/src/access/gate.ts";
@@ -85,7 +86,7 @@ export async function openTrustedLab(node: ChainNode, administrator: Client): Pr
     url,
     directory: async () => (await realFetch(invitationAt(url) + DIRECTORY_PATH)).json(),
     async answer(body) {
-      const headers = { "content-type": "application/json" };
+      const headers = { "content-type": "application/json", ...PROTOCOL_HEADERS };
       return (await outsideProcesses(() => realFetch(invitedRpc(url), { method: "POST", headers, body }))).text();
     },
     async adoptPool(pool) {

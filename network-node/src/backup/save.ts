@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { protocolMismatch } from "@conun/sdk/internal";
 import { isRunning } from "@conun/sdk/internal/node";
 import { quorumOf } from "@conun/sdk/members";
 import { networkError } from "../errors.ts";
@@ -61,7 +62,6 @@ export async function saveArchive(folder: MemberFolder, file: string, options: S
     folders.push({ source: storageCopy, prefix: `${STORAGE_FOLDER}/` });
   }
   if (withChain) await haveCopied(folder, basename(copy), options);
-  if (isComplete) requireStorageCopied(folder, basename(copy));
   await pack(file, { kind, genesis, folders }, signal);
 }
 
@@ -75,14 +75,6 @@ async function removeAbandonedCopies(folder: MemberFolder): Promise<void> {
   }
 }
 
-function requireStorageCopied(folder: MemberFolder, name: string): void {
-  const hasDatabase = (path: string): boolean => existsSync(join(path, "storage.db"));
-  if (hasDatabase(storageCopyOf(folder, name)) || !hasDatabase(storageOf(folder))) return;
-  throw networkError("ENGINE_FAILED", `"${folder.settings.name}" has not copied its job data.`, {
-    hint: "It may run an earlier release. Restart or stop it, and repeat the backup.",
-  });
-}
-
 async function haveCopied(folder: MemberFolder, name: string, { beforePause, signal }: SaveOptions): Promise<void> {
   const { settings } = folder;
   const status = await askOwnStatus(folder, signal);
@@ -91,6 +83,10 @@ async function haveCopied(folder: MemberFolder, name: string, { beforePause, sig
     await copyStopped(folder, name);
     // Nobody has started it meanwhile.
     return requirePorts(settings);
+  }
+  const mismatch = protocolMismatch(status.protocol, { own: "this machine", peer: "the running validator" });
+  if (mismatch !== undefined) {
+    throw networkError("ENGINE_FAILED", mismatch, { hint: "Restart or stop the validator, and repeat the backup." });
   }
   await beforePause(status.isMember && status.peers < quorumOf(new Roster(folder).seats.length));
   const address = `http://127.0.0.1:${portsOf(settings).metrics}/copy?${name}`;

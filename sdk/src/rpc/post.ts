@@ -1,7 +1,7 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { abortable } from "../abort.ts";
 import { fetchWithCredentials } from "../credentials.ts";
-import { accessHeaders } from "../http/invitations.ts";
+import { accessHeaders, secretFor } from "../http/invitations.ts";
 import { pinOf } from "../http/pin.ts";
 import { PROTOCOL_HEADERS } from "../protocol/version.ts";
 
@@ -34,11 +34,14 @@ export async function postJson(url: string, body: string, signal: AbortSignal): 
   return postByNode(http, agentFor(pin), url, body, signal);
 }
 
-/** A lab's validator wants the protocol with a claim. Pages claim nothing, and another node's CORS rules could refuse the header. */
-const HEADERS = { "content-type": "application/json", ...(globalThis.process !== undefined && PROTOCOL_HEADERS) };
+/** A page sends its protocol only to a closed network's validator, because another node's CORS rules could refuse the header. */
+const headersFor = (url: string): Record<string, string> => ({
+  "content-type": "application/json",
+  ...((globalThis.process ?? secretFor(url)) !== undefined && PROTOCOL_HEADERS),
+});
 
 async function postByFetch(url: string, body: string, signal: AbortSignal): Promise<Posted> {
-  const response = await fetchWithCredentials(url, { method: "POST", headers: HEADERS, body, signal });
+  const response = await fetchWithCredentials(url, { method: "POST", headers: headersFor(url), body, signal });
   const text = await abortable(response.text(), signal);
   return { status: response.status, text, header: (name) => response.headers.get(name) ?? undefined };
 }
@@ -50,7 +53,11 @@ function postByNode(
   body: string,
   signal: AbortSignal,
 ): Promise<Posted> {
-  const headers = { ...HEADERS, ...accessHeaders(url), "content-length": new TextEncoder().encode(body).length };
+  const headers = {
+    ...headersFor(url),
+    ...accessHeaders(url),
+    "content-length": new TextEncoder().encode(body).length,
+  };
   return new Promise((resolve, reject) => {
     const read = (response: IncomingMessage): void => {
       const { statusCode: status = 0, headers } = response;
