@@ -406,7 +406,9 @@ function unknownOptionHint(command: Command, error: string): string {
   const map = command.parent?.commands.find((sibling) => sibling.name() === "map");
   const other =
     map && hasOption(map, option) ? `\`job map\` has this option, but \`job ${command.name()}\` does not.\n` : "";
-  return `${other}To pass it to the program, write --arg=${option}, and another --arg for its value.\nWith --env or --image, put -- before the command.\n`;
+  const help = hasOption(command, "--help-all") ? "--help-all" : "--help";
+  // The option may be a misspelt one of this command, so the hint does not offer to pass it on.
+  return `${other}${help} lists this command's options.\nYour program's own options go in --arg=OPTION, or after -- with --env or --image.\n`;
 }
 
 function addInputs(command: Command): Command {

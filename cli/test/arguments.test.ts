@@ -24,9 +24,15 @@ const DEPLOYMENT = {
 describe("arguments and exit codes", () => {
   const folder = temporaryFolder();
 
+  it("does not advise passing an unknown option on to the program", async () => {
+    const { stderr } = await conun(["job", "map", PRIMES, "--buget", "1"], folder.env());
+    expect(stderr).to.match(/Did you mean --budget.*--help-all lists.*own options go in --arg=OPTION/s);
+    expect(stderr).not.to.include("--arg=--buget");
+  });
+
   for (const [what, argv, message] of [
     ["an unknown command", ["nonsense"], /unknown command/],
-    ["an unknown option", ["validate", PRIMES, "--nonsense"], /unknown option.*--arg=--nonsense/s],
+    ["an unknown option", ["validate", PRIMES, "--nonsense"], /unknown option.*--help lists this command's options/s],
     ["an option of another command", ["job", "estimate", PRIMES, "--check", "1"], /`job map` has this option, but/],
     ["a missing argument", ["validate"], /missing required argument/],
     ["a group without its verb", ["job"], /Usage/],
