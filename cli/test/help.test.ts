@@ -92,6 +92,10 @@ describe("conun --help", () => {
     });
   }
 
+  it("shows how to repeat a run and how to read another encoding in the short help of job map", async () => {
+    expect(flagsIn((await conun(["job", "map", "--help"])).stdout)).to.include.members(["--seed", "--encoding"]);
+  });
+
   it("would notice an example that does not parse", () => {
     expect(() => parse("conun job list --newest")).to.throw("unknown option");
     expect(() => parse("conun job describe")).to.throw("missing required argument");

@@ -3,11 +3,11 @@ import { type Command, Help, type Option } from "commander";
 
 /** The options that `--help` shows, by heading. A command shows those that it has. */
 const EVERYDAY: Readonly<Record<string, readonly string[]>> = {
-  "Inputs:": ["--input", "--lines", "--csv", "--rows", "--arg", "--files", "--failed"],
+  "Inputs:": ["--input", "--lines", "--csv", "--encoding", "--arg", "--files", "--seed", "--failed"],
   "Results:": ["--out", "--join", "--final", "--no-wait"],
   "Cost and limits:": ["--budget", "--memory", "--seconds"],
   "Containers:": ["--native", "--env", "--image", "--threads", "--gpus"],
-  "Privacy and checks:": ["--pool", "--private", "--check", "--confidence"],
+  "Privacy and checks:": ["--pool", "--private", "--check"],
 };
 const EVERYDAY_GLOBAL: readonly string[] = ["--network", "--output", "--dry-run", "--yes"];
 
