@@ -7,6 +7,7 @@ import { saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import { Market, STAKE } from "../../test/lib/market.ts";
 import { start } from "../../test/lib/process.ts";
+import { picky } from "../../test/lib/programs.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { isMark } from "../src/commands/job/results/names.ts";
@@ -68,6 +69,16 @@ describe("the end of `pipeline run`", function () {
     const bills = ({ steps }) => steps.map(({ jobId, spent }) => [jobId, spent]);
     expect([bills(checked), bills(repeated)]).to.eql([bills(final), bills(final)]);
     expect(BigInt(final.refunded) > 0n).to.equal(true);
+  });
+
+  it("leaves the failed tasks of the last step for `pipeline explain` to show at once", async () => {
+    await market.staff({ name: "ada", proofs: STAKE });
+    await writeFile(path("picky.wasm"), picky);
+    await writeFile(path("limits"), "a\nx\nb\n");
+    const running = begin(["[[step]]", 'program = "picky.wasm"', "window = 3600"]);
+    expect(await running.ended, running.out + running.log).to.equal(1);
+    const { steps } = await resultOf(launch("explain", path("pipeline.toml")));
+    expect(steps[0]).to.deep.include({ settled: 0, failed: [{ task: 1, why: "exit code 3" }] });
   });
 
   it("waits for a branch to be final only if another one needs the money that it has reserved", async () => {

@@ -1,5 +1,6 @@
 import type { Job } from "@conun/sdk";
 import { pipelines } from "@conun/sdk/internal/node";
+import { isAllRevealed } from "@conun/sdk/internal/status";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Words, wordsFor } from "../../lab/words.ts";
@@ -37,22 +38,23 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   const key = await findKey(conun, unseeded);
   const loaded = await latestSteps({ steps: unseeded, key, out: folder });
   const placed = await (await pipelines()).inspectPipeline(conun, loaded, { key, signal });
-  for (const [place, { job, retries, spent }] of placed.entries()) {
+  for (const [place, { job, retries, reposts, spent }] of placed.entries()) {
     const step = { step: place + 1, program: names[place], from: (steps[place]?.from ?? []).map((one) => one + 1) };
     if (job === undefined) {
       waiting.push(`step ${step.step}, ${step.program}, has not started`);
       continue;
     }
     const standings = await Promise.all([job, ...retries].map((one) => standingOf(one, signal)));
-
-    const done = standings.every((one) => one.done);
+    const reposted = await Promise.all(reposts.map((one) => standingOf(one, signal)));
+    // Reading the results of a job that is still running would wait for it.
+    const hasEnded = [...standings, ...reposted].every((one) => one.hasEnded);
     const tasks = Number(job.spec.taskCount);
     const settled = Math.min(
       tasks,
       standings.reduce((sum, one) => sum + one.settled, 0),
     );
-    let failed = done ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
-    for (const retry of done ? retries : []) {
+    let failed = hasEnded ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
+    for (const retry of hasEnded ? retries : []) {
       const own = (await readRecord(job.id)).retries?.find(({ jobId }) => jobId === retry.id)?.tasks;
       const retried = new Set(own);
       failed = failed.filter(({ task }) => !retried.has(task));
@@ -68,19 +70,27 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   out.result(value, lines.filter((line) => line !== undefined).join("\n"));
 }
 
-async function standingOf(job: Job, signal: AbortSignal): Promise<{ settled: number; done: boolean }> {
+/** How many tasks of a job are final, and whether all have ended, final or not. */
+async function standingOf(job: Job, signal: AbortSignal): Promise<{ settled: number; hasEnded: boolean }> {
   const run = await (await job.longRun({ signal }))?.state({ signal });
-  if (run === undefined) return job.wait({ until: () => true, signal });
-  return { settled: run.tasks.filter(({ final }) => final).length, done: run.status === "finished" };
+  if (run === undefined) {
+    const progress = await job.wait({ until: () => true, signal });
+    return { settled: progress.settled, hasEnded: progress.done || isAllRevealed(progress) };
+  }
+  const hasEnded = run.tasks.every(({ status }) => status === "ended" || status === "unsolved");
+  return { settled: run.tasks.filter(({ final }) => final).length, hasEnded: hasEnded && run.paused === undefined };
 }
 
 async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"][number][]> {
-  const failed: { task: number; why: string }[] = [];
-  for await (const result of job.results({ check: false, drive: false, stream: true, signal })) {
+  const results = job.results({ final: false, untilRevealed: true, check: false, drive: false, stream: true, signal });
+  // A task comes again if its result is replaced.
+  const failed = new Map<number, string>();
+  for await (const result of results) {
     const why = outcome(result);
-    if (why !== "ok") failed.push({ task: result.index, why });
+    if (why === "ok") failed.delete(result.index);
+    else failed.set(result.index, why);
   }
-  return failed;
+  return Array.from(failed, ([task, why]) => ({ task, why }));
 }
 
 const columnsIn = (words: Words): Columns<Step> => ({
