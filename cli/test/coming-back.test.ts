@@ -1,10 +1,11 @@
 import { once } from "node:events";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { con, exitCode, jobIdOf } from "@conun/sdk";
 import { Conun, developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";
 import { encryptKeystoreJsonSync } from "ethers";
 import { until } from "../../test/lib/until.ts";
+import { isMark } from "../src/commands/job/results/names.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, startDev } from "./lib/network.ts";
 
@@ -102,7 +103,12 @@ describe("leaving a job and coming back to it", function () {
         for (const [stream, isTTY] of terminals) stream.isTTY = isTTY;
       });
       expect(code, stderr).to.equal(0);
-      expect(stderr).to.match(/settles automatically by .*; nothing more is needed/);
+      const advice = /settles automatically by .*\. The NOT-FINAL marker stays until you run `(.+)`/.exec(stderr)?.[1];
+      expect(advice, stderr).to.match(/conun job get 0x\w+ --final --out /);
+      const marker = (await readdir(path(where))).find(isMark) ?? expect.fail("no marker");
+      expect(await readFile(path(where, marker), "utf8"))
+        .to.include("marker stays until you run")
+        .and.include(advice);
       expect(stdout).to.match(
         /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nguarantee +fraud proofs; public\nchecked .*\nassurance +Every result was checked\. .*\ncost +about .*\nfinal by/,
       );

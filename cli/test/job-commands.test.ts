@@ -173,7 +173,9 @@ describe("the options of job commands", function () {
     const waiting = await command(...get, "--final", "--timeout", "1");
     expect(waiting.code).to.equal(5);
     const early = await json(...get);
-    expect(early.stderr).to.match(/All 2 results have arrived and passed .* nothing more is needed/);
+    expect(early.stderr).to.match(
+      /All 2 results have arrived and passed .* marker stays until you run .* --final --out /,
+    );
     expect(early.value).to.include({ ok: true, written: 2, final: false, windowEnd: value.windowEnd });
 
     await writeFile(path("soon", "1.out"), "what was refuted since");

@@ -96,7 +96,7 @@ describe("jobs on one local network", function () {
     expect(again.code, again.stderr).to.equal(exitCode.ok);
     const [earlier, ...later] = again.stderr.split("posting 1 of 3 tasks again");
     expect(later).to.have.length(1);
-    expect(earlier, "before anything is posted").not.to.match(/you can exit|nothing more is needed/);
+    expect(earlier, "before anything is posted").not.to.match(/you can exit|settles automatically/);
     expect(JSON.parse(again.stdout)).to.include({ ok: true, jobId, written: 3, out: path("counts") });
     expect(await text("counts.csv")).to.equal("\uFEFFlimit,result,status\n10,4,ok\nword,word,ok\n1000,168,ok\n");
     const [retry] = JSON.parse((await command("job", "list", "--output", "json")).stdout).jobs;

@@ -64,7 +64,7 @@ describe("work that is given no option", function () {
     expect(await text("twice", "2.out")).to.equal("6\n");
     expect(/final by +(.+)/.exec(stdout)?.[1])
       .to.be.a("string")
-      .and.equal(/settles automatically by (.+); nothing more/.exec(stderr)?.[1]);
+      .and.equal(/settles automatically by (.+)\. The NOT-FINAL/.exec(stderr)?.[1]);
 
     // Nothing is posted, but the results get other numbers.
     await file("masses.csv", "name,kg\nc,3\na,1\n");

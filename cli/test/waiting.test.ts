@@ -293,11 +293,17 @@ describe("what is said while one waits", () => {
     };
     const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
     expect(line({})).to.equal(
-      "All 12 results have arrived and passed a full check. The job settles automatically by 15:03; nothing more is needed.",
+      "All 12 results have arrived and passed a full check. The job settles automatically by 15:03.",
+    );
+    const finalCommand = "conun job get 0x12 --final --out results";
+    expect(line({ finalCommand })).to.include(`15:03. The NOT-FINAL marker stays until you run \`${finalCommand}\`.`);
+    expect(line({ finalCommand, stays: true })).to.match(/15:03; you can exit \(ctrl-C\)\.$/);
+    expect(line({ finalCommand, refund: "requester" })).to.include(
+      `run \`${finalCommand}\` afterwards to refund the unspent budget and remove the NOT-FINAL marker.`,
     );
     expect(line({ hasUnchallenged: true })).to.include("15:03; wrong batches are paid unless you challenge them.");
     expect(line({ failed: 2 })).to.include("passed a full check; 2 tasks failed. The job");
-    expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May;");
+    expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May.");
     expect(line({ refund: "requester" })).to.match(
       /The results are final by 15:03; .*job get 0x12` afterwards to refund the unspent budget/,
     );

@@ -157,6 +157,7 @@ export async function writeResults(
         await recorder?.noteSource(result, from.id);
         return files === undefined ? writer.write(result) : files.write(result, from);
       },
+      finalCommand: () => (files?.isMarked === true && !isTrusted ? files.finalCommand : undefined),
       complete: async () => (files?.isMarked === true ? writeLists(screen.context, writer) : undefined),
       retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, writer)) },
     };

@@ -8,8 +8,8 @@ type MarkedJob = Pick<Job, "id" | "state">;
 type Notes = Record<"note" | "detail", (line: string) => void>;
 
 const UNTIL_WINDOWS_END = [
-  "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
-  "This command waits for the windows to end, replaces any refuted results, and removes this note:",
+  "These results were not final when they were written: until their challenge windows end, anyone can prove one wrong.",
+  "This marker stays until you run the command below, which waits for those windows and replaces any refuted results:",
 ];
 const UNTIL_CHECKED = [
   "The results in this folder are not final: their spot checks have not ended, or could not tell which are right.",
@@ -55,6 +55,11 @@ export class NotFinalFolder {
     this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);
   }
 
+  /** The command that replaces any wrong results and removes the marker. */
+  get finalCommand(): string {
+    return `${COMMAND} job get ${this.#job.id} --final --out ${argumentText(this.#folder.path)}`;
+  }
+
   /** Nothing changes any more. */
   async end(): Promise<void> {
     if (this.isMarked) await this.#folder.unmark(this.#job.id);
@@ -78,10 +83,7 @@ export class NotFinalFolder {
   async #mark(): Promise<void> {
     const { id } = this.#job;
     const out = this.#folder.path;
-    const lines = [
-      ...(this.#isTrusted ? UNTIL_CHECKED : UNTIL_WINDOWS_END),
-      `${COMMAND} job get ${id} --final --out ${argumentText(out)}`,
-    ];
+    const lines = [...(this.#isTrusted ? UNTIL_CHECKED : UNTIL_WINDOWS_END), this.finalCommand];
     const mark = await this.#folder.mark(id, `${lines.join("\n")}\n`);
     this.isMarked = true;
     this.#notes.detail(`Results are written to ${out} as they arrive; they are not final while ${mark} exists.`);

@@ -18,6 +18,8 @@ export interface Standing extends Pick<Extract<RunEvent, { type: "released" }>, 
   readonly stays: boolean;
   /** Whether wrong results were found and not challenged. */
   readonly hasUnchallenged?: boolean;
+  /** The command that removes the marker of the results folder, if one will stay there. */
+  readonly finalCommand?: string | undefined;
 }
 
 /** "All 12 results are here and checked", as far as that is so. */
@@ -35,15 +37,18 @@ function hereText({ results, recomputed, bought = 0, unchecked, segments }: Chec
 export function leavingText(standing: Standing, now: Date = new Date()): string {
   const { jobId, checks, failed, paidBy, refund, stays } = standing;
   const by = clockText(paidBy, now);
-  const done =
-    standing.hasUnchallenged === true ? "wrong batches are paid unless you challenge them" : "nothing more is needed";
-  const go = stays ? "you can exit (ctrl-C)" : done;
+  const unchallenged = standing.hasUnchallenged === true ? "; wrong batches are paid unless you challenge them" : "";
+  const go = stays ? "; you can exit (ctrl-C)" : unchallenged;
+  const finalCommand = stays ? undefined : standing.finalCommand;
+  const marker = finalCommand === undefined ? "" : ` The NOT-FINAL marker stays until you run \`${finalCommand}\`.`;
+  const get = finalCommand ?? `${COMMAND} job get ${jobId}`;
+  const purpose = `refund the unspent budget${finalCommand === undefined ? "" : " and remove the NOT-FINAL marker"}`;
   const money =
     refund === "workers"
-      ? `The job settles automatically by ${by}; ${go}.`
+      ? `The job settles automatically by ${by}${go}.${marker}`
       : refund === "requester"
-        ? `The results are final by ${by}; ${stays ? `${go}, and ` : ""}run \`${COMMAND} job get ${jobId}\` afterwards to refund the unspent budget.`
-        : `The job is final by ${by}; ${go}.`;
+        ? `The results are final by ${by}${stays ? `${go}, and` : ";"} run \`${get}\` afterwards to ${purpose}.`
+        : `The job is final by ${by}${go}.${marker}`;
   return `${hereText(checks)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
 }
 

@@ -39,6 +39,8 @@ export interface ResultSink extends Pick<CheckOptions, "earlierRoot"> {
   complete?(): Promise<void>;
   /** After `complete`: the command stays for a dispute that waits for a worker, which may take hours. */
   awaitsDisputes?(): void;
+  /** The command that removes the marker of the results folder, if one stays there until the results are final. */
+  finalCommand?(): string | undefined;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
   /** Whether it downloads large outputs itself. */
@@ -160,7 +162,8 @@ export async function showRun(
         return warn(event);
       case "released": {
         screen.finalAt = settledBy(client, event.windowEnd);
-        const standing = { ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged };
+        const finalCommand = sink.finalCommand?.();
+        const standing = { ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged, finalCommand };
         const isFinal = job.spec.resolver === NOBODY;
         // Unchallenged results have had their warning, and the summary counts unchecked ones.
         const text = wordsFor(context).isLab ? labLeavingText(standing, isFinal) : leavingText(standing);
