@@ -177,15 +177,11 @@ describe("a closed network's gateways", function () {
   });
   after(() => opened.disposeAsync());
 
-  it("refuse the claims of another release while the network is still open, and take a wallet's posting", async () => {
-    const send = async (name) => {
-      const signer = Wallet.createRandom();
-      await anvil.fund(signer.address, con("1"));
-      const data = MARKET.getFunction(name).selector + "ab".repeat(1000);
-      return sendRaw(validators[0].url, signer, { to: deployment.market, data }, {});
-    };
-    expect((await send("claim")).error?.message).to.include("Upgrade CONUN on this machine: it has protocol 1");
-    for (const name of ["post", "reveal"]) expect(await send(name), name).to.have.property("result");
+  it("take claims without a protocol number while the network is still open, as any signer may send them", async () => {
+    const signer = Wallet.createRandom();
+    await anvil.fund(signer.address, con("1"));
+    const claim = { to: deployment.market, data: MARKET.getFunction("claim").selector };
+    expect(await sendRaw(validators[0].url, signer, claim, {})).to.have.property("result");
   });
 
   it("serve everybody until a validator closes the network, and then end strangers' WebSockets", async () => {

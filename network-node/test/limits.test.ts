@@ -1,6 +1,6 @@
 import { setImmediate as tick } from "node:timers/promises";
 import { expect } from "chai";
-import { encodeRlp, hexlify, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
+import { encodeRlp, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
 import * as fc from "fast-check";
 import "../../test/lib/seed.ts";
 import { clientOf, collectGarbage, RateLimit } from "@conun/sdk/internal/node";
@@ -283,7 +283,7 @@ describe("a validator's limits for clients", () => {
           const fees = type < 2 ? { gasPrice: tip } : { maxPriorityFeePerGas: tip, maxFeePerGas: tip + more };
           const common = { type, chainId: 4021, nonce, gasLimit: gas, to: ZeroAddress, data, signature };
           const { serialized } = Transaction.from({ ...common, ...fees });
-          expect(termsOf(serialized)).to.include({ gas, tip, selector: hexlify(data.subarray(0, 4)) });
+          expect(termsOf(serialized)).to.include({ gas, tip });
         }),
       );
       await fc.assert(

@@ -64,13 +64,29 @@ describeWithEngines(`a running lab of ${LAST_RELEASE} that is upgraded by the ma
     await command.end("SIGINT");
   });
 
-  it("finishes that job after the upgrade of the server, the desktop and the laptop", async () => {
+  it("refuses the backup of the running server, and names it as the one to upgrade", async () => {
+    const upgraded = Object.assign(oldMachine("server/lab/server"), { release: ROOT });
+    Object.assign(upgraded.env, validator.env);
+    const backup = upgraded.start(BACK_UP[0]);
+    expect(await backup.ended).to.not.equal(0);
+    expect(backup.log).to.include("Upgrade CONUN on the running validator");
+  });
+
+  it("tells the laptop to upgrade once the server is upgraded", async () => {
     await desktop.service.end();
     await validator.service.end();
     for (const line of BACK_UP) await validator.run(line);
-    for (const machine of [validator, desktop, laptop]) machine.release = ROOT;
+    validator.release = ROOT;
     await validator.serve(`${START_VALIDATOR} --no-index`);
     await eventually("no alert", async () => (await validator.start(STATUS).ended) === 0);
+    laptop.write("early", "zero\n");
+    const refused = laptop.start(mapInto("refused", "early"));
+    expect(await refused.ended).to.not.equal(0);
+    expect(refused.log).to.include("Upgrade CONUN on this machine");
+  });
+
+  it("finishes the running job after the upgrade of the desktop and the laptop", async () => {
+    for (const machine of [desktop, laptop]) machine.release = ROOT;
     await desktop.serve(START_WORKER);
     await desktop.run(DOCTOR);
     await laptop.run(GET.replace("JOB", jobId));

@@ -2,7 +2,7 @@ import { X402_ADDRESSES } from "@conun/contracts";
 import { payAddressesOf } from "@conun/contracts/internal";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import type { AllowanceGrant } from "@conun/sdk/internal";
-import { MAX_MACHINES, min, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
+import { MAX_MACHINES, min, protocolMismatch, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
 import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD } from "@conun/sdk/protocol";
 import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
@@ -73,14 +73,20 @@ export class ComputeQuota {
     this.#client = client;
   }
 
-  /** Admits a signed transaction. Only those that pay for jobs count against a quota. @throws Refusal */
-  async admit(raw: unknown, caller: Standing): Promise<void> {
+  /**
+   * Admits a signed transaction. Only those that pay for jobs count against a quota.
+   *
+   * @param protocol The request's protocol header.
+   * @throws Refusal
+   */
+  async admit(raw: unknown, caller: Standing, protocol: unknown): Promise<void> {
     const access = this.#access;
     if (!access.isClosed) return;
     const tx = parsed(raw);
     const to = tx.to?.toLowerCase();
     const call = marketsOf(access.deployment).includes(to ?? "") ? marketCallOf(tx.data) : undefined;
     if (caller.user !== undefined) await this.#requireAllowed(caller.user, tx, call?.name);
+    if (call?.name.startsWith("claim")) requireSameProtocol(protocol);
     if (call?.amount === undefined) return;
     const from = senderOf(tx);
     // A validator's relay posts the segments of long runs from their users' accounts.
@@ -104,11 +110,12 @@ export class ComputeQuota {
   }
 
   /** Answers `conun_allowance`, `conun_join`, `conun_stop` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
-  async answer({ method, params }: Call, { user, machine }: Standing): Promise<object> {
+  async answer({ method, params }: Call, { user, machine }: Standing, protocol: unknown): Promise<object> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
       const [request] = allowanceParams.safeParse(params).data ?? [];
       if (request === undefined) throw new Refusal(CODES.params, "an allowance has account, purpose and amount");
+      if (request.purpose === "job") requireSameProtocol(protocol);
       const isForWork = request.purpose !== "job" && machine !== undefined;
       if (user.machines !== undefined && !isForWork) throw denied(`${ONLY_WORK} Use \`conun-worker join\`.`);
       if (request.signature !== undefined && !request.dryRun)
@@ -306,6 +313,12 @@ export class ComputeQuota {
     pending.recordedAt.push(now);
     await sendRecord(await this.#client(), record);
   }
+}
+
+/** Only claims and jobs' budgets are checked, so a program of any release can commit, reveal, defend and withdraw. */
+function requireSameProtocol(protocol: unknown): void {
+  const mismatch = protocolMismatch(protocol, { own: "the validator", peer: "this machine" });
+  if (mismatch !== undefined) throw denied(mismatch);
 }
 
 function parsed(raw: unknown): Transaction {

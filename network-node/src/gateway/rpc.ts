@@ -8,7 +8,6 @@ import { type Call, CODES, type Id, Refusal, refused } from "./calls.ts";
 import { type GethCalls, itemsOf, joined } from "./geth-calls.ts";
 import { readBody, refuse, sendJson } from "./http.ts";
 import { LIMITS } from "./limits.ts";
-import { requireSameProtocol } from "./protocol-check.ts";
 import { RELAY_POINTS, type Relay } from "./relay.ts";
 import { type Plan, planOf, type Queued, type Step } from "./steps.ts";
 import type { Usage } from "./usage.ts";
@@ -43,24 +42,19 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
 
   const deadline = performance.now() + LIMITS.seconds * 1000;
   const protocol = request.headers[PROTOCOL_HEADER];
-  const relaying = plan.relayed.map((queued) => {
-    const { id, json } = queued;
+  const relaying = plan.relayed.map(({ id, json }) => {
     // Checked for each, or one batch could start a thousand simulations at once.
     if (usage.wait() > 0) return refused(id, CODES.limit, "too many requests");
     const call = JSON.parse(json) as Call;
     if (call.method === LOAD_METHOD) return { jsonrpc: "2.0", id, result: parts.load };
     usage.spend(RELAY_POINTS);
     if (call.method === RELAY_METHOD) return relay.answer(call, usage.client);
-    const answer = async (): Promise<object> => {
-      requireSameProtocol(queued, protocol);
-      return quota?.answer(call, caller) ?? {};
-    };
-    return answer().then(
+    return Promise.resolve(quota?.answer(call, caller, protocol) ?? {}).then(
       (result) => ({ jsonrpc: "2.0", id, result }),
       (error: unknown) => refusalOf(id, error),
     );
   });
-  const { steps, denied } = await admitted(plan.steps, parts, protocol);
+  const { steps, denied } = await withinQuota(plan.steps, parts, protocol);
   const own = itemsOf([...plan.refused, ...denied, ...(await Promise.all(relaying))]);
   let answers: Buffer[];
   try {
@@ -78,17 +72,14 @@ const refusalOf = (id: Id, error: unknown) =>
     ? refused(id, error.code, error.message)
     : refused(id, CODES.down, "this validator's quota records are temporarily unavailable");
 
-/** The steps without the transactions that the caller's protocol or invitation does not allow. */
-async function admitted(planned: readonly Step[], { quota, caller }: RpcParts, protocol: unknown) {
+/** The steps without the transactions that the caller's invitation does not allow. */
+async function withinQuota(planned: readonly Step[], { quota, caller }: RpcParts, protocol: unknown) {
   const [steps, denied]: [Step[], ReturnType<typeof refused>[]] = [[], []];
   for (const step of planned) {
     const calls: Queued[] = [];
     for (const call of step.calls) {
       try {
-        if (step.kind === "send") {
-          requireSameProtocol(call, protocol);
-          await quota?.admit((JSON.parse(call.json) as Call).params[0], caller);
-        }
+        if (step.kind === "send") await quota?.admit((JSON.parse(call.json) as Call).params[0], caller, protocol);
         calls.push(call);
       } catch (error) {
         denied.push(refusalOf(call.id, error));
