@@ -20,7 +20,7 @@ const USAGE = `Usage: pnpm test [suite or file ...] [options]
   --changed [REF]     tests affected by the changes since REF (default: HEAD)
   --grep PATTERN      tests whose title matches
   --geth              run against geth instead of the development chain
-  --apart             run in new network and mount namespaces
+  --apart             run in empty network and mount namespaces, without loopback; only for test/hosts
   --jobs N            run exactly N files at once
   --bail              stop after the first failure
   --list              print the selected files and their tiers, and run nothing
