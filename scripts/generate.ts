@@ -5,7 +5,7 @@ import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import { basename, dirname, join, relative, sep } from "node:path";
 import json5 from "json5";
 import { runTypeChain } from "typechain";
-import type { AbiItem } from "../sdk/src/protocol/abi/types.ts";
+import type { AbiItem, AbiParameter } from "../sdk/src/protocol/abi/types.ts";
 import type { Artifact } from "./contracts/pack-format.ts";
 import { at } from "./lib/workspace.ts";
 
@@ -45,10 +45,18 @@ function withWholeAbis(compiled: readonly Artifact[]): Artifact[] {
   });
 }
 
+/**
+ * Leaves out an `internalType` that only repeats the `type`, because browsers download these ABIs. Arrays keep theirs: the SDK's
+ * `AbiValue` derives the type of their elements from it.
+ */
+function withoutRepeatedType(this: AbiParameter, key: string, value: unknown): unknown {
+  return key === "internalType" && value === this.type && !this.type.endsWith("]") ? undefined : value;
+}
+
 function writeAbis(folder: string, artifacts: readonly Artifact[]): void {
   mkdirSync(folder, { recursive: true });
   for (const { contractName, abi } of artifacts) {
-    const source = `${HEADER}export const ${camel(contractName)}Abi = ${literal(abi)} as const;\n`;
+    const source = `${HEADER}export const ${camel(contractName)}Abi = ${JSON.stringify(abi, withoutRepeatedType, 2)} as const;\n`;
     writeFileSync(join(folder, `${contractName}.ts`), source);
     writeFileSync(join(folder, `${contractName}.json`), `${literal(abi)}\n`);
   }
