@@ -36,7 +36,7 @@ const small = {
 /** What reads the chain and jobs' manifests, with all that it needs. Left alone, parts of it end up beside the machine. */
 const chain = {
   name: "chain",
-  test: /sdk[\\/]src[\\/](?!pay[\\/]).*[\\/](client|create|getJobSpec|http-storage|read[\\/]objects|chain[\\/]source)\.ts$/,
+  test: /sdk[\\/]src[\\/](?!pay[\\/]).*[\\/](client|read-only|getJobSpec|http-storage|read[\\/]objects|chain[\\/]source)\.ts$/,
 };
 
 /** A group takes what earlier ones have left: these keep out of `chain` what pages need before the chain, and the machine without it. */

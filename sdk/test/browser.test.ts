@@ -6,9 +6,9 @@ import { build, type Metafile } from "esbuild";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 286 * KIB;
+const LIMIT = 285 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 382 * KIB;
+const LIMIT_WITH_ETHERS = 381 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {

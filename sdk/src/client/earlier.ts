@@ -1,6 +1,6 @@
 import { earlierDeployments } from "@conun/contracts/internal";
 import type { Client } from "./client.ts";
-import { checkedDeployment } from "./create.ts";
+import { checkedDeployment } from "./read-only.ts";
 
 const known = new WeakMap<Client, readonly Client[]>();
 const origins = new WeakMap<Client, Client>();

@@ -3,6 +3,8 @@ import { StorageError, storageError } from "./errors.ts";
 /** Milliseconds of a call, and the largest content that is read, unless the caller says otherwise. */
 export const DEFAULT_TIMEOUT = 60_000;
 export const DEFAULT_MAX_BYTES: number = 64 * 2 ** 20;
+/** Largest program that is stored or fetched unless the caller says otherwise. */
+export const MAX_PROGRAM_BYTES: number = 640 * 2 ** 20;
 
 /** The StorageError in an error or behind it, if there is one. */
 export function storageErrorIn(error: unknown): StorageError | undefined {

@@ -6,10 +6,8 @@ import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/ou
 import { StorageError, storageError } from "../errors.ts";
 import { buildManifestUri } from "../manifest-uri.ts";
 import { limitsForNewJob } from "../protocol.ts";
+import { MAX_PROGRAM_BYTES } from "../signals.ts";
 import type { Content, PutOptions, Storage, Stored } from "../storage.ts";
-
-/** Largest program that is stored or fetched unless the caller says otherwise. */
-export const MAX_PROGRAM_BYTES: number = 640 * 2 ** 20;
 
 /** Something stored, with the text that leads others to it. */
 export interface Published extends Stored {

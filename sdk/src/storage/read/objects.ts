@@ -4,7 +4,7 @@ import { decodeJobManifest, type JobManifest, MAX_MANIFEST_BYTES, manifestDigest
 import { decodeOutputsBundle, leavesOf, outputsBundleSize, type TaskResult } from "../codec/outputs-bundle.ts";
 import { type Attempt, allFailed, StorageError, storageError } from "../errors.ts";
 import { parseManifestUri } from "../manifest-uri.ts";
-import { MAX_PROGRAM_BYTES } from "../publish/objects.ts";
+import { MAX_PROGRAM_BYTES } from "../signals.ts";
 import type { GetOptions, Storage, Stored } from "../storage.ts";
 
 /** Options of the checked readers; the limit in bytes is theirs. */
