@@ -55,6 +55,8 @@ const hashes = {
  */
 const resolveDependencies: ResolveModulePreloadDependenciesFn = (file, parts, { hostId }) => {
   if (/\/index-/.test(hostId)) return /\/(chain|client|front|jobs?|new|earn)-/.test(file) ? parts : [];
+  // Every page has the import of the whole SDK. Its list names only the large parts, of several dozen.
+  if (/\/shared-/.test(hostId)) return parts.filter((part) => /\/(src|chain|hashes|rules|replay|pin)-/.test(part));
   return /\/(game|samples|status|directory|showcase)-/.test(file) ? [] : parts;
 };
 
