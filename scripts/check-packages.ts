@@ -1,17 +1,18 @@
-// Checks the built packages as users get them: packs them, runs publint and are-the-types-wrong, and loads every entry
-// point in Node by its package name, as ESM and as CommonJS. Run `pnpm build` first.
+// Checks the built packages as users get them: packs them, runs publint and are-the-types-wrong, compiles their public
+// declarations, and loads every entry point in Node by its package name, as ESM and as CommonJS. Run `pnpm build` first.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mapAtOnce } from "../sdk/src/concurrent.ts";
+import { isInternal } from "./lib/internal.ts";
 import { pack } from "./lib/pack.ts";
 import { run } from "./lib/run.ts";
-import { at, bin, PACKAGES, type PackageFolder } from "./lib/workspace.ts";
+import { at, bin, PACKAGES, type PackageFolder, TSC } from "./lib/workspace.ts";
 
 interface Manifest {
   readonly name: string;
   readonly bin?: Readonly<Record<string, string>>;
-  readonly exports: Readonly<Record<string, string | { readonly import?: unknown; readonly require?: unknown }>>;
+  readonly exports: Readonly<Record<string, string | { readonly import: { readonly types: string } }>>;
 }
 
 /** Each command in both forms, whatever npm installs in front of it. */
@@ -36,6 +37,17 @@ async function load(folder: string, entry: string): Promise<string[]> {
   const args = ["--input-type=commonjs", "-e", script, entry];
   const { code, stderr } = await run(process.execPath, args, { cwd: at(folder) });
   return code === 0 ? [] : [`${entry} does not load:\n${stderr}`];
+}
+
+/** Users compile without `skipLibCheck` too, and a declaration may name a member that was stripped as internal. */
+async function compileDeclarations(folder: string, { name, exports }: Manifest): Promise<string[]> {
+  const files = Object.entries(exports).flatMap(([path, target]) =>
+    typeof target === "string" || isInternal(name + path.slice(1)) ? [] : [target.import.types],
+  );
+  if (files.length === 0) return [];
+  const options = ["--ignoreConfig", "--noEmit", "--module", "nodenext", "--types", "node"];
+  const { code, stdout } = await run(process.execPath, [TSC, ...options, ...files], { cwd: at(folder) });
+  return code === 0 ? [] : [`the public declarations do not compile:\n${stdout}`];
 }
 
 async function startBin(folder: string, name: string, file: string): Promise<string[]> {
@@ -64,6 +76,7 @@ try {
   await mapAtOnce(2, PACKAGES, async (folder) => {
     const manifest = JSON.parse(readFileSync(at(folder, "package.json"), "utf8")) as Manifest;
     const problems = await inspectTarball(folder, manifest, scratch);
+    problems.push(...(await compileDeclarations(folder, manifest)));
     for (const entry of codeEntries(manifest)) problems.push(...(await load(folder, entry)));
     for (const [name, file] of Object.entries(manifest.bin ?? {})) {
       for (const form of new Set([file, ...MAINS])) problems.push(...(await startBin(folder, name, form)));

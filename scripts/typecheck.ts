@@ -3,10 +3,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { mapAtOnce } from "../sdk/src/concurrent.ts";
 import { main } from "./lib/main.ts";
 import { mustRun, run } from "./lib/run.ts";
-import { at, PROJECTS } from "./lib/workspace.ts";
+import { at, PROJECTS, TSC } from "./lib/workspace.ts";
 
-/** TypeScript 7 takes a fraction of the time. Whatever else reads types here needs the API of 6, which it lacks. */
-const TSC = at("node_modules", "typescript7", "bin", "tsc");
 /** Less frequent garbage collection saves a fifth of the compiler's time, for an eighth more memory. */
 const TSC_ENV = { GOGC: "400" };
 

@@ -34,3 +34,6 @@ export function bin(name: string): string {
 
 /** The executor of the pool as one script, where the pool of a checkout looks for it. */
 export const EXECUTOR: string = at("vm", "cache", "executor.js");
+
+/** TypeScript 7 takes a fraction of the time. Whatever else reads types here needs the API of 6, which it lacks. */
+export const TSC: string = at("node_modules", "typescript7", "bin", "tsc");

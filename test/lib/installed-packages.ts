@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { expect } from "chai";
+import { isInternal } from "../../scripts/lib/internal.ts";
 import { pack } from "../../scripts/lib/pack.ts";
 import { run } from "../../scripts/lib/run.ts";
 import { at, PACKAGES } from "../../scripts/lib/workspace.ts";
@@ -20,18 +21,18 @@ const SDK_PACKAGES = ["contracts", "vm", "sdk"] as const;
 /** The newest of the major version before ours. */
 const TYPESCRIPT_5 = "typescript5@npm:typescript@5.9.3";
 
-/** Uses every entry of the SDK, and shows that its types are more than `any`. */
+/** Uses every public entry of the SDK, and shows that its types are more than `any`. */
 export const EVERY_ENTRY = `
 ${Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
-  .filter((path) => !/\.(json|wasm)$/.test(path))
+  .filter((path) => !/\.(json|wasm)$/.test(path) && !isInternal(path))
   .map((path, n) => `export * as entry${n} from "@conun/sdk${path.slice(1)}";`)
   .join("\n")}
-import type { JobMarket, market } from "@conun/contracts";
+import type { JobMarket } from "@conun/contracts";
 import { con, createClient } from "@conun/sdk";
 import { Wallet } from "ethers";
 
 export const client = createClient({ rpc: "http://127.0.0.1:8545", signer: Wallet.createRandom() });
-export const same = (contract: market.JobMarket): JobMarket => contract;
+export const addressOf = (market: JobMarket): Promise<string> => market.getAddress();
 // @ts-expect-error
 export const amount: string = con("1");
 `;

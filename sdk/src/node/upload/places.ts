@@ -25,7 +25,8 @@ export interface SentPlace {
 
 const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
-export function sentPlaces({ files = [], baseFolder = ".", functionFile }: FilesOptions): SentPlace[] {
+export function sentPlaces(options: FilesOptions): SentPlace[] {
+  const { files = [], baseFolder = ".", functionFile } = options;
   const paths = [...new Map([files].flat().map((path) => [resolve(path), path])).values()];
   const nameOf = (path: string): string => {
     if (paths.length === 1) return existsSync(path) && statSync(path).isFile() ? basename(path) : "";
