@@ -15,7 +15,7 @@ import { regionRoot } from "./region-roots.ts";
  * Stands for how code is pinned: what other versions have kept is not found. It is the digest of what some programs become,
  * and a test says which it has to be.
  */
-export const CODE_VERSION = "7e7e7587353e0011";
+export const CODE_VERSION = "22f35562004fa31d";
 /** The same for what pinning adds to resumable programs. */
 export const RESUMABLE_VERSION = "0d04666da734d44a";
 
