@@ -38,6 +38,8 @@ describe("disputes: a player on a chain that gives trouble", function () {
   function reorganiser(depth: number) {
     const moves = new Map<string, "sent" | "confirmed" | "undone">();
     const onEvent = (event) => {
+      // A reorganisation between two of the player's reads can suggest a move that the contract then refuses.
+      if (event.type === "failed" && moves.get(event.move.key) === "sent") moves.delete(event.move.key);
       if ((event.type !== "sent" && event.type !== "confirmed") || event.move === "withdraw") return;
       if (moves.get(event.move.key) !== "undone") moves.set(event.move.key, event.type);
     };
