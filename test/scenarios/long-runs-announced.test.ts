@@ -7,7 +7,7 @@ import { type Signer, Wallet } from "ethers";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";
 import { Hand } from "../lib/dispute/hand.ts";
 import { forProofs } from "../lib/dispute/stage.ts";
-import { BUDGET, LONG, PROGRAM } from "../lib/long-runs.ts";
+import { BUDGET, FEE, LONG, PROGRAM } from "../lib/long-runs.ts";
 import { relayOf } from "../lib/relay.ts";
 import { describeScenarios } from "../lib/scenario.ts";
 import { counterInput, counterOutput, runCounter } from "../lib/simulation/counter-program.ts";
@@ -49,6 +49,8 @@ describeScenarios(
       const options = {
         ...LONG,
         limits: { ...LONG.limits, steps: SEGMENT_STEPS },
+        // An audit would count as repeated work, and the market's least audit rate falls with the pay.
+        price: { ...LONG.price, taskFee: FEE / 1_000n },
         timeouts: { verify: 1, execute: 600 },
       };
       const [workedMs, began] = [machine.workedMs, Date.now()];
