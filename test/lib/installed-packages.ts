@@ -24,8 +24,9 @@ const TYPESCRIPT_5 = "typescript5@npm:typescript@5.9.3";
 /** Uses every public entry of the SDK, and shows that its types are more than `any`. */
 export const EVERY_ENTRY = `
 ${Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
-  .filter((path) => !/\.(json|wasm)$/.test(path) && !isInternal(path))
-  .map((path, n) => `export * as entry${n} from "@conun/sdk${path.slice(1)}";`)
+  .map((path) => `@conun/sdk${path.slice(1)}`)
+  .filter((entry) => !/\.(json|wasm)$/.test(entry) && !isInternal(entry))
+  .map((entry, n) => `export * as entry${n} from "${entry}";`)
   .join("\n")}
 import type { JobMarket } from "@conun/contracts";
 import { con, createClient } from "@conun/sdk";
