@@ -1,12 +1,12 @@
 /** Whether a task seeds a generator from a clock that is the same in every task. See docs/reference/programs.md. */
+import type { RunAt } from "./date-use.ts";
 import { changesBeyondStamps, type Eras, isSameOutcome, type Outcome } from "./dated-outputs.ts";
 
-/** Minutes added to the clock. A coin that follows the task's seed passes for a fixed one in one case of 30,000. */
+/** Minutes added to the clock. With seven shifts, a properly seeded coin flip is refused by mistake once in 30,000 tasks. */
 const SHIFTS = [1, 2, 3, 5, 7, 11, 13];
 
 export interface ClockSeedRuns {
-  /** Runs the task with a clock that starts at a Unix time. */
-  at(start: number): Promise<Outcome | undefined>;
+  readonly at: RunAt;
   /** Runs the task with the sandbox's clock and another seed. Absent if the program cannot read its seed. */
   readonly reseeded?: ((round: number) => Promise<Outcome | undefined>) | undefined;
 }

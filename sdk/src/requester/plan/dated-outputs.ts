@@ -28,7 +28,7 @@ const ORIGINS = [
 ] as const;
 /** A number is near another within this share of the distance between the eras. An age may move by 1 of 19 years. */
 const NEAR = 1 / 15;
-/** How far, in decimal digits, a stamp's change may be from the clock's. A Unix time in nanoseconds is rounded as a float. */
+/** The tolerance, on a log10 scale, between a timestamp's change and the clock's. A float rounds a Unix time in nanoseconds. */
 const STEP_TOLERANCE = 1e-6;
 const NUMBER = /(\d+(?:\.\d+)?(?:e[-+]?\d+)?)/i;
 /** The bytes of a dBASE file, as in a shapefile, that hold the day on which it was written. */
@@ -76,9 +76,18 @@ const oneToken = (bytes: Uint8Array): Tokens => [latin1(bytes)];
 
 const partAt = (parts: readonly Uint8Array[], place: number): Uint8Array => parts[place] ?? new Uint8Array(0);
 
+/** The parts that are not the same in all outcomes, each with its place and its version in every outcome. */
+function differingParts(outcomes: readonly Outcome[]): { readonly place: number; readonly versions: Uint8Array[] }[] {
+  const all = outcomes.map(partsOf);
+  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }, (_, place) => ({
+    place,
+    versions: all.map((parts) => partAt(parts, place)),
+  })).filter(({ versions }) => versions.some((version) => !equalBytes(version, partAt(versions, 0))));
+}
+
 /**
- * Whether text or an array of numbers has changed in more than its stamps, in a run that started some minutes later.
- * Other binary data does not count, since a stamp may change its checksums and its compressed parts.
+ * Whether text or an array of numbers has changed in more than its timestamps, in a run that started some minutes later.
+ * Other binary data does not count, since a timestamp may change its checksums and its compressed parts.
  */
 export function changesBeyondStamps(own: Outcome, shifted: Outcome, minutes: number): boolean {
   const isStep = (difference: number): boolean =>
@@ -86,9 +95,7 @@ export function changesBeyondStamps(own: Outcome, shifted: Outcome, minutes: num
       const digits = Math.log10(difference / step);
       return Math.abs(digits - Math.max(0, Math.round(digits))) < STEP_TOLERANCE;
     });
-  const all = [own, shifted].map(partsOf);
-  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).some((_, place) => {
-    const versions = all.map((parts) => partAt(parts, place));
+  return differingParts([own, shifted]).some(({ versions }) => {
     const read = versions.some(isBinary) ? arrayReader(versions) : textTokens;
     const [before = [], after = []] = versions.map((version): Tokens => read?.(version) ?? []);
     const hasChanged = (token: Tokens[number], at: number): boolean =>
@@ -99,10 +106,7 @@ export function changesBeyondStamps(own: Outcome, shifted: Outcome, minutes: num
 
 /** The parts that differ between the eras in more than their stamps. */
 export function changesOf(outcomes: Readonly<Record<Era, Outcome>>, eras: Eras): Change[] {
-  const all = [outcomes.own, outcomes.early, outcomes.today].map(partsOf);
-  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }).flatMap((_, place) => {
-    const versions = all.map((parts) => partAt(parts, place));
-    if (versions.every((version) => equalBytes(version, partAt(versions, 0)))) return [];
+  return differingParts([outcomes.own, outcomes.early, outcomes.today]).flatMap(({ place, versions }) => {
     const isFile = place > 1;
     const readArray = versions.some(isBinary) ? arrayReader(versions) : undefined;
     const read = readArray ?? (isFile && versions.some((file) => file.includes(0)) ? oneToken : textTokens);
