@@ -21,11 +21,14 @@ const SDK_PACKAGES = ["contracts", "vm", "sdk"] as const;
 /** The newest of the major version before ours. */
 const TYPESCRIPT_5 = "typescript5@npm:typescript@5.9.3";
 
+/** The SDK's entries that are code, including the internal ones. */
+export const SDK_ENTRIES = Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
+  .filter((path) => !/\.(json|wasm)$/.test(path))
+  .map((path) => `@conun/sdk${path.slice(1)}`);
+
 /** Uses every public entry of the SDK, and shows that its types are more than `any`. */
 export const EVERY_ENTRY = `
-${Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
-  .map((path) => `@conun/sdk${path.slice(1)}`)
-  .filter((entry) => !/\.(json|wasm)$/.test(entry) && !isInternal(entry))
+${SDK_ENTRIES.filter((entry) => !isInternal(entry))
   .map((entry, n) => `export * as entry${n} from "${entry}";`)
   .join("\n")}
 import type { JobMarket } from "@conun/contracts";

@@ -7,7 +7,7 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { linesOf, matchOutput, type Step, stepsOf } from "../guides/lib/transcript.ts";
 import { TEST_DEV } from "../lib/dev-network.ts";
 import { blocksOf } from "../lib/documents.ts";
-import { EVERY_ENTRY, installedPackages } from "../lib/installed-packages.ts";
+import { installedPackages, SDK_ENTRIES } from "../lib/installed-packages.ts";
 
 /** Posts a job to the local network, on whatever Node the user has. */
 const REQUESTER = `
@@ -83,7 +83,7 @@ describe("packages, installed by npm outside of the checkout", function () {
     for (const name of Object.keys(bin)) {
       expect(await command(`node ${dist}/${name}.mjs --help`, onOurNode())).to.include(`Usage: ${name} `);
     }
-    const names = JSON.stringify([...EVERY_ENTRY.matchAll(/entry\d+ from "(.+)"/g)].map(([, name]) => name));
+    const names = JSON.stringify(SDK_ENTRIES);
     const script = `for (const name of ${names}) import(name).then((all) => console.log(name, Object.keys(all).join(), Object.keys(require(name)).length));`;
     for (const file of ["entries.cjs", "../git/entries.cjs"]) write(file, script);
     const entries = async (file: string) => (await command(`node ${file}`)).split("\n").sort();
