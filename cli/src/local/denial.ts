@@ -5,6 +5,7 @@ import {
   follow,
   getAssignment,
   type Hex,
+  isContractError,
   type JobSpec,
   midpointSteps,
   NEW_TRAIL,
@@ -79,6 +80,8 @@ export async function deny(
   for await (const { events } of watchDisputeEvents(client, { signal })) {
     for (const event of events) {
       await answer(event).catch((error: unknown) => {
+        // A result can have several challengers. When one of them refutes it, the other games end at any move.
+        if (isContractError(error, "GameStateWrong", "ClockRanOut")) return;
         if (signal.aborted || onError === undefined) throw error;
         onError(error);
       });
