@@ -56,12 +56,12 @@ export async function show(
   const story = beginStory(characters, batchesOf(job));
   const trial = beginTrial({ name: watcher.name, address: watcher.worker.operator }, job.spec.batchSize);
   const source = storageSource(conun.client, { storage: httpStorage({ url: market.storage.url }), providers: [] });
-  const decided: Evidence[] = [];
+  const ended: Evidence[] = [];
   const told = [
     tell(conun, job, story, view, seconds, either),
-    report(conun, trial, view, decided, either),
+    report(conun, trial, view, ended, either),
     deny(liar.client, liar.forger, source, either),
-    hurry(play, story, trial, view, either),
+    hurry(play, story, ended, view, either),
     feel(() => sightOf(story, trial, watcher.worker), crew, seconds, either),
   ].map((telling) => telling.catch(unless(either)));
   const redraw = setInterval(() => view.update(story, seconds()), 200);
@@ -74,7 +74,8 @@ export async function show(
       Promise.all(told).then(() => new Promise<never>(() => undefined)),
     ]);
     view.update(story, seconds());
-    return { outputs: results.map(({ output }) => output), settlement, evidence: decided[0] };
+    const evidence = ended.find(({ step }) => step !== null);
+    return { outputs: results.map(({ output }) => output), settlement, evidence };
   } finally {
     clearInterval(redraw);
     over.abort();
@@ -110,15 +111,15 @@ async function tell(conun: Conun, job: Job, story: Story, view: View, seconds: (
 }
 
 /** Tells the games, and at each one's end what decided it. */
-async function report(conun: Conun, trial: Trial, view: View, decided: Evidence[], signal: AbortSignal) {
+async function report(conun: Conun, trial: Trial, view: View, ended: Evidence[], signal: AbortSignal) {
   for await (const { events } of watchDisputeEvents(conun.client, { signal })) {
     for (const event of events) {
       const line = trial.tell(event);
       if (line !== undefined) view.line(line);
       if (event.name !== "GameOver") continue;
       const evidence = await conun.collectEvidence(event.id as Hex, { signal });
+      ended.push(evidence);
       if (evidence.step === null) continue;
-      decided.push(evidence);
       for (const text of verdictOf(evidence.game.batch, evidence.step)) view.line(text);
     }
   }
@@ -128,14 +129,14 @@ async function report(conun: Conun, trial: Trial, view: View, decided: Evidence[
 async function hurry(
   { conun, job, market, watcher }: Play,
   story: Story,
-  trial: Trial,
+  ended: readonly Evidence[],
   view: View,
   signal: AbortSignal,
 ) {
   for (;;) {
     await sleep(LOOK_MS, undefined, { signal });
     const { queued, looking } = watcher.worker.status().watch;
-    if (trial.over.length === 0 || story.deeds.every(({ refuted }) => refuted === 0) || queued + looking > 0) continue;
+    if (ended.length === 0 || story.deeds.every(({ refuted }) => refuted === 0) || queued + looking > 0) continue;
     const { batches } = await job.state({ signal });
     const open = [...batches.values()].filter(({ status }) => status !== "settled");
     const contested = open.some(({ assignments }) =>

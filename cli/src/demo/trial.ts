@@ -3,8 +3,6 @@ import type { DisputeEvent } from "@conun/sdk/internal";
 import { ROUNDS } from "../local/denial.ts";
 
 export interface Trial {
-  /** Games that are over, by id, in the order of their ends. */
-  readonly over: readonly Hex[];
   moves: number;
   /** Takes in one event; returns a line worth telling, if it is one. */
   tell(event: DisputeEvent): string | undefined;
@@ -15,11 +13,11 @@ const LEFT = [34, 28, 22, 16, 10, 5, 0] as const;
 
 /** Begins a trial. @param watcher Who looks at results. */
 export function beginTrial(watcher: { readonly name: string; readonly address: Address }, batchSize: number): Trial {
-  const over: Hex[] = [];
   const batches = new Map<Hex, bigint>();
+  /** The last round that was told for each batch, which can have several games at once. */
+  const rounds = new Map<bigint, number>();
   const nameOf = (address: Address) => (sameAddress(address, watcher.address) ? watcher.name : "another worker");
   const trial: Trial = {
-    over,
     moves: 0,
     tell(event) {
       trial.moves++;
@@ -30,12 +28,12 @@ export function beginTrial(watcher: { readonly name: string; readonly address: A
       }
       const batch = "id" in event ? batches.get(event.id) : undefined;
       if (batch === undefined) return undefined;
-      if (event.name === "PartPicked") {
+      if (event.name === "PartPicked" && event.round > (rounds.get(batch) ?? -1)) {
+        rounds.set(batch, event.round);
         const left = LEFT[event.round] ?? 0;
         const steps = left === 0 ? "one step" : `2^${left} steps`;
         return `batch ${batch}: round ${event.round + 1} of ${ROUNDS}, ${steps} of 2^40 left in question`;
       }
-      if (event.name === "GameOver") over.push(event.id);
       return undefined;
     },
   };
