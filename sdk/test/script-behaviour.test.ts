@@ -325,6 +325,32 @@ puts [(Time.now - start).round, Time.now.strftime("%T").size, Time.new(2020, 2).
     it("has a clock and a process id that follow from the task's seed", () =>
       expectSeeded(run, ["p Time.now.to_i", "p Process.pid"]));
 
+    it("has Linux's numbers and messages for system errors", async () => {
+      const { stdout, stderr } = await run(`def show = (yield rescue p [$!.class, $!.errno, $!.message])
+show { File.read("/missing") }
+show { Dir.mkdir("d"); File.write("d/a", ""); Dir.rmdir("d") }
+show { raise Errno::EACCES }
+show { raise Errno::EDEADLK, "lock" }
+show { raise SystemCallError.new("a", 17) }
+show { raise SystemCallError.new(21) }
+show { raise IO::EAGAINWaitReadable }
+show { raise Marshal.load(Marshal.dump(Errno::ENOENT.new("b"))) }
+missing = (File.read("/missing") rescue $!)
+p [Errno::ENOENT::Errno, Errno::ENOENT === missing, Errno::EACCES === missing]`);
+      expect(stdout.split("\n"), stderr).to.deep.equal([
+        '[Errno::ENOENT, 2, "No such file or directory @ rb_sysopen - /missing"]',
+        '[Errno::ENOTEMPTY, 39, "Directory not empty @ dir_s_rmdir - d"]',
+        '[Errno::EACCES, 13, "Permission denied"]',
+        '[Errno::EDEADLK, 35, "Resource deadlock avoided - lock"]',
+        '[Errno::EEXIST, 17, "File exists - a"]',
+        '[Errno::EISDIR, 21, "Is a directory"]',
+        '[IO::EAGAINWaitReadable, 11, "Resource temporarily unavailable"]',
+        '[Errno::ENOENT, 2, "No such file or directory - b"]',
+        "[2, true, false]",
+        "",
+      ]);
+    });
+
     it("runs at_exit blocks, last first, and flushes open files", async () => {
       const { code, stdout, files, stderr } = await run(`f = File.open("a", "w"); f.write("da")
 at_exit { f.write("ta"); puts "second"; exit 4 }

@@ -11,6 +11,7 @@ import { preludeText } from "./prelude-text.ts";
 import { smallPython } from "./python/small-engine.ts";
 import { DIRECT_STARTER } from "./python-starter.ts";
 import { RUBY_CLOCK } from "./ruby-clock.ts";
+import { RUBY_ERRNO } from "./ruby-errno.ts";
 import { rubyWasm } from "./ruby-wasm.ts";
 
 /** Languages whose engines `scriptProgram` knows how to start. */
@@ -73,6 +74,7 @@ const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = 
 
 /** Runs the script as Ruby itself would: with its error message, `at_exit` blocks, flushed files and exit code. */
 const RUBY_TEXT = `${RUBY_CLOCK}
+${RUBY_ERRNO}
 ->(handlers, status) do
   Kernel.module_eval do
     define_method(:at_exit) { |&handler| handlers.push(handler).last }
