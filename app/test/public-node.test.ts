@@ -1,11 +1,10 @@
 import { once } from "node:events";
 import { createRequire } from "node:module";
-import { PROTOCOL_VERSION } from "@conun/sdk/internal";
+import { decodeMessage, encodeMessage, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { signal } from "@preact/signals";
 import { expect } from "chai";
 import { id, verifyMessage, Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
-import { decodeMessage, encodeMessage } from "../../worker-node/src/fleet/framing.ts";
 import { CLOSE, challengeText, WIRE_LIMITS } from "../../worker-node/src/fleet/public/protocol.ts";
 import { runSession } from "../src/pages/compute/public/session.ts";
 

@@ -66,6 +66,7 @@ export type {
 } from "../protocol/dispute.ts";
 export type { DisputeEvent, LogPlace, MarketEvent, RegistryEvent } from "../protocol/events.ts";
 export type { BatchClock } from "../protocol/filling.ts";
+export { decodeMessage, encodeMessage } from "../protocol/framing.ts";
 export type { Drawn } from "../protocol/lottery.ts";
 export type { AssignmentStatus, ChainParameters, TaskLimits, Terms } from "../protocol/market.ts";
 export type { NetworkMember } from "../protocol/own-chain.ts";

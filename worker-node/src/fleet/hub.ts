@@ -1,11 +1,10 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { PROTOCOL_HEADER, PROTOCOL_VERSION, protocolMismatch, steadyNow } from "@conun/sdk/internal";
+import { decodeMessage, PROTOCOL_HEADER, PROTOCOL_VERSION, protocolMismatch, steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { type WebSocket, WebSocketServer } from "ws";
 import type { Dispatcher } from "./dispatcher.ts";
-import { decodeMessage } from "./framing.ts";
 import type { HubPlace } from "./join-code.ts";
 import { type Hello, type SeatPolicy, seatSaysSchema } from "./messages.ts";
 import type { Roster } from "./roster.ts";

@@ -1,10 +1,10 @@
+import { encodeMessage } from "@conun/sdk/internal";
 import type { ProgramId } from "@conun/vm";
 import type { WebSocket } from "ws";
 import { workerError } from "../errors.ts";
 import type { Task } from "../runtime/execute.ts";
 import type { Place, Timed } from "./dispatcher.ts";
 import { FragmentSender } from "./fragment-sender.ts";
-import { encodeMessage } from "./framing.ts";
 import type { HubPlace } from "./join-code.ts";
 import type { Hello, HubNews, HubSays, SeatHold, SeatPolicy } from "./messages.ts";
 import { type Answer, RemoteTasks } from "./remote-tasks.ts";

@@ -1,9 +1,8 @@
 import { availableParallelism } from "node:os";
 import { describeError } from "@conun/sdk";
-import { PROTOCOL_HEADER, PROTOCOL_HEADERS, protocolMismatch } from "@conun/sdk/internal";
+import { decodeMessage, encodeMessage, PROTOCOL_HEADER, PROTOCOL_HEADERS, protocolMismatch } from "@conun/sdk/internal";
 import { WebSocket } from "ws";
 import { FragmentSender } from "./fragment-sender.ts";
-import { decodeMessage, encodeMessage } from "./framing.ts";
 import { type HubPlace, type JoinCode, writePlace } from "./join-code.ts";
 import type { HubNews, HubSays, SeatSays } from "./messages.ts";
 import { keepConnecting, untilClosed } from "./reconnect.ts";

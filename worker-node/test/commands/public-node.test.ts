@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { useInvitation } from "@conun/sdk/internal";
+import { decodeMessage, encodeMessage, useInvitation } from "@conun/sdk/internal";
 import { inputRegion, pin, programId } from "@conun/vm";
 import { install } from "@sinonjs/fake-timers";
 import { expect } from "chai";
@@ -15,7 +15,6 @@ import { Computer } from "../../../test/lib/lab.ts";
 import { until } from "../../../test/lib/until.ts";
 import { evidenceText } from "../../src/commands/exclusion-shown.ts";
 import { parseConfig } from "../../src/config/load.ts";
-import { decodeMessage, encodeMessage } from "../../src/fleet/framing.ts";
 import { AnswerLog, evidenceOf } from "../../src/fleet/public/evidence.ts";
 import { GuardedTasks } from "../../src/fleet/public/guarded-tasks.ts";
 import { readNodeRecords, saveNodeRecord } from "../../src/fleet/public/node-record.ts";

@@ -1,11 +1,10 @@
 import { once } from "node:events";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
-import { PROTOCOL_HEADERS } from "@conun/sdk/internal";
+import { encodeMessage, PROTOCOL_HEADERS } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { WebSocket, WebSocketServer } from "ws";
 import { Dispatcher } from "../../src/fleet/dispatcher.ts";
-import { encodeMessage } from "../../src/fleet/framing.ts";
 import { Hub } from "../../src/fleet/hub.ts";
 import { newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
 import { hubSecurity, seatSecurity } from "../../src/fleet/secure.ts";

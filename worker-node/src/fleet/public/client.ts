@@ -1,10 +1,9 @@
 import { describeError } from "@conun/sdk";
-import { PROTOCOL_VERSION, plainText, protocolMismatch, sleep } from "@conun/sdk/internal";
+import { encodeMessage, PROTOCOL_VERSION, plainText, protocolMismatch, sleep } from "@conun/sdk/internal";
 import { RateLimit } from "@conun/sdk/internal/node";
 import { proxyAgentFor } from "@conun/sdk/node";
 import type { BaseWallet } from "ethers";
 import { type ClientOptions, WebSocket } from "ws";
-import { encodeMessage } from "../framing.ts";
 import type { SeatSays } from "../messages.ts";
 import { keepConnecting, untilClosed } from "../reconnect.ts";
 import {

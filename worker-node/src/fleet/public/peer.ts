@@ -1,9 +1,9 @@
 import { EventEmitter } from "node:events";
 import type { Duplex } from "node:stream";
+import { decodeMessage, encodeMessage } from "@conun/sdk/internal";
 import { RateLimit } from "@conun/sdk/internal/node";
 import type { WebSocket } from "ws";
 import { FragmentSender } from "../fragment-sender.ts";
-import { decodeMessage, encodeMessage } from "../framing.ts";
 import type { PortLimits } from "./limits.ts";
 import { CLOSE, type CoordinatorMessage, WIRE_LIMITS } from "./protocol.ts";
 

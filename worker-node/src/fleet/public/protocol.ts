@@ -2,10 +2,9 @@
 //
 // The coordinator sends `challenge`, the node `hello`, and the coordinator a first `statement`. The node then counts as
 // paused until it sends `state`. Tasks and answers are those of a private fleet: see ../messages.ts.
-import { isClearText, PROTOCOL_VERSION, plainText } from "@conun/sdk/internal";
+import { decodeMessage, isClearText, PROTOCOL_VERSION, plainText } from "@conun/sdk/internal";
 import { memberUrl } from "@conun/sdk/members";
 import * as z from "zod/mini";
-import { decodeMessage } from "../framing.ts";
 
 /** Below the coordinator's URL. `terms` and `statement` (followed by a node's address) answer GET with JSON. */
 export const PATHS = { socket: "/fleet", terms: "/fleet/terms", statement: "/fleet/nodes/" } as const;

@@ -1,6 +1,5 @@
-import { PROTOCOL_VERSION } from "@conun/sdk/internal";
+import { encodeMessage, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import type { ReadonlySignal } from "@preact/signals";
-import { encodeMessage } from "../../../../../worker-node/src/fleet/framing.ts";
 import type { SeatSays } from "../../../../../worker-node/src/fleet/messages.ts";
 import {
   CLOSE,
