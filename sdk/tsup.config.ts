@@ -9,6 +9,7 @@ export default library({
   "economy/index": "src/economy/index.ts",
   "history/index": "src/history/index.ts",
   "internal/pools": "src/internal/pools.ts",
+  "internal/database": "src/internal/database.ts",
   "internal/index": "src/internal/index.ts",
   "internal/node": "src/internal/node.ts",
   "internal/request": "src/internal/request.ts",

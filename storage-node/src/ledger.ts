@@ -1,6 +1,5 @@
-import { chmodSync, mkdirSync } from "node:fs";
-import { dirname } from "node:path";
-import { DatabaseSync, type StatementSync } from "node:sqlite";
+import type { DatabaseSync, StatementSync } from "node:sqlite";
+import { openExclusiveDatabase } from "@conun/sdk/internal/database";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/internal/storage";
 import { HoldTable } from "./files/hold-table.ts";
 import { JobBook } from "./job-book.ts";
@@ -23,30 +22,18 @@ const RELEASED = `
  * @throws StorageError `STORAGE_BAD_INPUT` if another process has it open, or a newer version wrote it.
  */
 export function openDatabase(path: string, schema: readonly string[] = SCHEMA): DatabaseSync {
-  if (path !== ":memory:") mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  let db: DatabaseSync | undefined;
-  try {
-    db = new DatabaseSync(path);
-    // Exclusive: one process owns a data folder. WAL: a killed process loses nothing that it had confirmed.
-    db.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN EXCLUSIVE");
-    const version = Number(db.prepare("PRAGMA user_version").get()?.user_version);
-    if (version > schema.length) {
-      const message = `${path} was written by a newer version (${version}).`;
-      throw storageError("STORAGE_BAD_INPUT", message, undefined, "Update.");
-    }
-    for (const tables of schema.slice(version)) db.exec(tables);
-    db.exec(`PRAGMA user_version = ${schema.length}`);
-    db.exec("COMMIT");
-    if (path !== ":memory:") chmodSync(path, 0o600);
-    return db;
-  } catch (error) {
-    db?.close();
-    if (error instanceof Error && /locked|busy/i.test(error.message)) {
-      const hint = "Stop the other storage service, or use another data folder.";
-      throw storageError("STORAGE_BAD_INPUT", `${path} is in use by another process.`, error, hint);
-    }
-    throw error;
-  }
+  const refusals = {
+    locked: ["is in use by another process", "Stop the other storage service, or use another data folder."],
+    newer: ["was written by a newer version", "Update."],
+  } as const;
+  return openExclusiveDatabase(path, {
+    migrations: schema,
+    synchronous: "NORMAL",
+    refuse(reason, cause) {
+      const [what, hint] = refusals[reason];
+      return storageError("STORAGE_BAD_INPUT", `${path} ${what}.`, cause, hint);
+    },
+  });
 }
 
 /**

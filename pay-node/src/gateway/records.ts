@@ -3,7 +3,8 @@ import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
 import type { RunStore } from "@conun/sdk/internal";
 import { DAY_MS } from "@conun/sdk/internal";
-import { atomically, openDatabase } from "../seller/database.ts";
+import { atomically } from "@conun/sdk/internal/database";
+import { openDatabase } from "../seller/database.ts";
 
 const MIGRATIONS = [
   `

@@ -1,6 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import type { Address } from "@conun/sdk";
-import { atomically, openDatabase } from "./database.ts";
+import { atomically } from "@conun/sdk/internal/database";
+import { openDatabase } from "./database.ts";
 import type { Scheme, Sold } from "./types.ts";
 
 /** Amounts are texts of digits: they outgrow SQLite's integers. */

@@ -1,4 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
+import { atomically } from "@conun/sdk/internal/database";
 import {
   type Channel,
   type ChannelLockStorage,
@@ -6,7 +7,6 @@ import {
   type ChannelUpdateResult,
   InMemoryChannelStorage,
 } from "@x402/evm/batch-settlement/server";
-import { atomically } from "./database.ts";
 
 /** x402's records of channels, in the seller's books. */
 export class ChannelStore implements ChannelStorage {

@@ -1,7 +1,7 @@
 import { parseTxRecord, serialiseTxRecord, type TxStore } from "@conun/sdk";
 import type { TxRecord } from "@conun/sdk/internal";
+import { atomically } from "@conun/sdk/internal/database";
 import type { Books } from "./books.ts";
-import { atomically } from "./database.ts";
 
 /** Transactions that are kept though they have ended, beside those of open holds. */
 const KEPT = 1000;

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
+import { atomically } from "@conun/sdk/internal/database";
 import type { PaymentPayload } from "@x402/core/types";
 import type { Hold } from "./books.ts";
-import { atomically } from "./database.ts";
 import { type Desk, headersOf } from "./desk.ts";
 import { type Errand, onErrand } from "./facilitator.ts";
 import { getGasBudget } from "./gas.ts";

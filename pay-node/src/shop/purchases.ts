@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 import type { Address, Hex } from "@conun/sdk";
-import { atomically, openDatabase } from "../seller/database.ts";
+import { atomically } from "@conun/sdk/internal/database";
+import { openDatabase } from "../seller/database.ts";
 import type { Scheme } from "../seller/types.ts";
 import type { Kind } from "./catalogue.ts";
 

@@ -1,0 +1,3 @@
+// Like index.ts. It is separate because it loads SQLite.
+
+export { atomically, openExclusiveDatabase } from "../node/database.ts";
