@@ -1,7 +1,7 @@
 // How each language's programs run on this machine, and how they become container jobs.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { at } from "../../../scripts/lib/workspace.ts";
 import type { ContainerBuildOptions } from "../../../sdk/src/node/images/options.ts";
 import { buildContainerProgram } from "../../../sdk/src/node/images/program.ts";
@@ -106,7 +106,14 @@ function shellJob(root: string, one: Case): Job {
   };
 }
 
-let node: Uint8Array | undefined;
+let node: Record<string, Uint8Array> | undefined;
+
+/** This Node, with libatomic, which it needs and the image lacks. */
+function nodeFiles(): Record<string, Uint8Array> {
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  const paths = [process.execPath, ...sharedObjects.filter((path) => basename(path).startsWith("libatomic."))];
+  return Object.fromEntries(paths.map((path) => [basename(path), readFileSync(path)]));
+}
 
 /** A C or JavaScript program, whose executable is an input file. */
 function commandJob(root: string, one: Case): Job {
@@ -114,10 +121,10 @@ function commandJob(root: string, one: Case): Job {
   const path = join(folderWith(root, { [name]: text }), name);
   const isC = one.language === "c";
   if (isC) execFileSync("gcc", ["-w", "-static", path, "-o", `${path}.out`, "-lm"]);
-  else node ??= readFileSync(process.execPath);
+  else node ??= nodeFiles();
   const local = isC ? [`${path}.out`] : [process.execPath, path];
-  const inputs = isC ? { main: readFileSync(`${path}.out`) } : { node: node as Uint8Array, [name]: text };
-  const args = [...Object.keys(inputs).map((input) => `/in/${input}`), ...one.args];
+  const inputs = isC ? { main: readFileSync(`${path}.out`) } : { ...node, [name]: text };
+  const args = [...(isC ? ["/in/main"] : ["LD_LIBRARY_PATH=/in", "/in/node", `/in/${name}`]), ...one.args];
   return {
     locally: async () => runLocally(root, folderWith(root, {}), [...local, ...one.args], one.stdin),
     build: async () => ({ ...(await environmentFor(root, one)), task: { stdin: one.stdin, args, inputs } }),
