@@ -13,6 +13,7 @@ export default library({
   "internal/index": "src/internal/index.ts",
   "internal/node": "src/internal/node.ts",
   "internal/request": "src/internal/request.ts",
+  "internal/scheduler": "src/internal/scheduler.ts",
   "internal/status": "src/internal/status.ts",
   "internal/streams": "src/internal/streams.ts",
   "members/index": "src/members/index.ts",

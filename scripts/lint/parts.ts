@@ -24,7 +24,7 @@ const EXTENSIONS = {
   },
   "private networks": {
     contracts: ["network", "src/deploy/network.ts", "src/deploy/takeover.ts"],
-    "sdk/src": ["access", "mailbox", "members", "status", "rpc/members", "pools/network-pool.ts"],
+    "sdk/src": ["access", "mailbox", "members", "scheduler", "status", "rpc/members", "pools/network-pool.ts"],
     "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts"],
     "sdk/src/requester": [
       "streams",

@@ -1,0 +1,225 @@
+import type { Obstacle, Resources, ToClient, ToMachine } from "@conun/sdk/internal/scheduler";
+import { Share, UNITS_PER_THREAD } from "./share.ts";
+import { hasEnded, type JobRow, type TaskRow, type TaskTable } from "./table.ts";
+import { type TaskEvent, transition } from "./transition.ts";
+
+/** One authenticated connection. */
+export interface Peer {
+  readonly role: "client" | "machine";
+  /** The name of the user, or of the machine. */
+  readonly name: string;
+}
+
+export interface Outgoing {
+  readonly peer: Peer;
+  readonly message: ToClient | ToMachine;
+  readonly payload?: Uint8Array;
+}
+
+export interface Quota {
+  /** The thread-microseconds of the current period, which began on `firstDay`, in days since 1970. */
+  readonly micros: number;
+  readonly firstDay: number;
+  /** The limit of the user's waiting inputs, and that of their unfetched outputs. */
+  readonly bytes: number;
+}
+
+export interface Account extends Pick<JobRow, "inputBytes" | "outputBytes"> {
+  readonly user: string;
+  readonly share: Share;
+  quota: Quota;
+  usedMicros: number;
+  /** The time limits of the user's assigned tasks. */
+  reservedMicros: number;
+}
+
+/** The connection that gets a job's results, and what it has been told. */
+export interface Watcher {
+  readonly peer: Peer;
+  accepted: number;
+  results: number;
+  obstacle: Obstacle | null;
+}
+
+export interface Job {
+  readonly row: JobRow;
+  readonly account: Account;
+  readonly share: Share;
+  /** The queued task with the lowest index. */
+  next: TaskRow | undefined;
+  /** A moving average of its tasks' durations. */
+  usualMs: number | undefined;
+  watcher: Watcher | undefined;
+  /** The machine that is being emptied for its next task, which needs several threads. */
+  reservation: Machine | undefined;
+}
+
+export interface Attempt {
+  readonly task: TaskRow;
+  readonly startedAt: number;
+  units: number;
+}
+
+export interface Machine {
+  readonly name: string;
+  readonly attempts: Map<number, Attempt>;
+  /** The attempts that count as less than their threads, because their tasks are expected to be short. */
+  readonly short: Set<Attempt>;
+  /** The jobs whose descriptions it has got on this connection. */
+  readonly jobs: Set<number>;
+  threads: number;
+  usedUnits: number;
+  peer: Peer | undefined;
+  heardAt: number;
+  /** It gets no tasks until then, because it has failed to run one. */
+  restsUntil: number;
+}
+
+export const limitMicrosOf = ({ threads, seconds }: Resources): number => threads * seconds * 1e6;
+
+export const canAfford = ({ quota, usedMicros, reservedMicros }: Account, task: Resources): boolean =>
+  usedMicros + reservedMicros + limitMicrosOf(task) <= quota.micros;
+
+/** The part of the task table that is in use, with the machines and users that share it out. */
+export class Cluster {
+  readonly table: TaskTable;
+  /** The jobs that have not ended, or that a client watches. */
+  readonly jobs = new Map<number, Job>();
+  readonly machines = new Map<string, Machine>();
+  readonly assigned = new Map<number, TaskRow>();
+  /** What the current transaction has to save, and to send after its commit. */
+  readonly changedJobs = new Set<Job>();
+  readonly outbox: Outgoing[] = [];
+  /** The time of the current transaction, in milliseconds since 1970. */
+  now: number;
+  readonly #accounts = new Map<string, Account>();
+  readonly #quotaOf: (user: string) => Quota;
+
+  constructor(table: TaskTable, quotaOf: (user: string) => Quota, now: number) {
+    this.table = table;
+    this.#quotaOf = quotaOf;
+    this.now = now;
+    for (const row of table.liveJobs()) this.load(row);
+  }
+
+  load(row: JobRow): Job {
+    const known = this.jobs.get(row.id);
+    if (known !== undefined) return known;
+    const account = this.#accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
+    const unknown = { next: undefined, usualMs: undefined, watcher: undefined, reservation: undefined };
+    const job: Job = { row, account, share: new Share(), ...unknown };
+    this.jobs.set(row.id, job);
+    row.unwatchedSince ??= this.now;
+    this.changedJobs.add(job);
+    this.findNext(job);
+    for (const task of hasEnded(row) ? [] : this.table.assignedTasks(row.id)) {
+      this.#reserve(task);
+      for (const name of task.state.machines) this.#beginAttempt(this.machine(name), task);
+    }
+    return job;
+  }
+
+  machine(name: string): Machine {
+    return this.machines.getOrInsertComputed(name, () => {
+      const offline = { threads: 0, peer: undefined, heardAt: this.now, restsUntil: 0 };
+      return { name, attempts: new Map(), short: new Set(), jobs: new Set(), usedUnits: 0, ...offline };
+    });
+  }
+
+  jobOf(task: TaskRow): Job {
+    return this.jobs.get(task.job) as Job;
+  }
+
+  findNext(job: Job): void {
+    job.next = hasEnded(job.row) ? undefined : this.table.firstQueued(job.row.id);
+  }
+
+  send(peer: Peer | undefined, message: Outgoing["message"], payload?: Uint8Array): void {
+    if (peer !== undefined) this.outbox.push({ peer, message, ...(payload && { payload }) });
+  }
+
+  /** Applies an event to a task, its machines and its user's reservations. @returns False if it changed nothing. */
+  apply(task: TaskRow, event: TaskEvent): boolean {
+    const before = task.state;
+    const after = transition(before, event);
+    if (after === undefined) return false;
+    task.state = after;
+    this.table.saveTask(task);
+    for (const name of before.machines) if (!after.machines.includes(name)) this.#endAttempt(this.machine(name), task);
+    for (const name of after.machines)
+      if (!before.machines.includes(name)) this.#beginAttempt(this.machine(name), task);
+    if (before.status === "queued") this.#reserve(task);
+    else if (after.status !== "assigned") this.#unreserve(task);
+    if (before.status === "queued" || after.status === "queued") this.findNext(this.jobOf(task));
+    return true;
+  }
+
+  /** Changes the part of its machine that an attempt takes. */
+  setUnits(machine: Machine, attempt: Attempt, units: number): void {
+    const { share, account } = this.jobOf(attempt.task);
+    const added = units - attempt.units;
+    attempt.units = units;
+    if (units > 0 && units < attempt.task.threads * UNITS_PER_THREAD) machine.short.add(attempt);
+    else machine.short.delete(attempt);
+    machine.usedUnits += added;
+    share.add(added, this.now);
+    account.share.add(added, this.now);
+  }
+
+  addBytes(job: Job, kind: "inputBytes" | "outputBytes", bytes: number): void {
+    job.row[kind] += bytes;
+    job.account[kind] += bytes;
+    this.changedJobs.add(job);
+  }
+
+  setStatus(job: Job, status: JobRow["status"]): void {
+    const { row } = job;
+    row.status = status === "complete" && row.results === row.tasks ? "finished" : status;
+    this.changedJobs.add(job);
+    if (!hasEnded(row)) return;
+    for (const { jobs, peer } of this.machines.values()) {
+      if (jobs.delete(row.id)) this.send(peer, { type: "forget", job: row.id });
+    }
+  }
+
+  /** Reads the quotas again, and lets recent use fade. */
+  refresh(): void {
+    for (const account of this.#accounts.values()) {
+      const quota = this.#quotaOf(account.user);
+      if (quota.firstDay !== account.quota.firstDay) {
+        account.usedMicros = this.table.usageSince(account.user, quota.firstDay);
+      }
+      account.quota = quota;
+      account.share.add(0, this.now);
+    }
+    for (const { share } of this.jobs.values()) share.add(0, this.now);
+  }
+
+  #loadAccount(user: string): Account {
+    const quota = this.#quotaOf(user);
+    const usedMicros = this.table.usageSince(user, quota.firstDay);
+    return { user, share: new Share(), quota, usedMicros, reservedMicros: 0, ...this.table.storedBytes(user) };
+  }
+
+  #reserve(task: TaskRow): void {
+    this.assigned.set(task.id, task);
+    this.jobOf(task).account.reservedMicros += limitMicrosOf(task);
+  }
+
+  #unreserve(task: TaskRow): void {
+    this.assigned.delete(task.id);
+    this.jobOf(task).account.reservedMicros -= limitMicrosOf(task);
+  }
+
+  #beginAttempt(machine: Machine, task: TaskRow): void {
+    const attempt = { task, startedAt: this.now, units: 0 };
+    machine.attempts.set(task.id, attempt);
+    this.setUnits(machine, attempt, task.threads * UNITS_PER_THREAD);
+  }
+
+  #endAttempt(machine: Machine, task: TaskRow): void {
+    this.setUnits(machine, machine.attempts.get(task.id) as Attempt, 0);
+    machine.attempts.delete(task.id);
+    this.send(machine.peer, { type: "drop", task: task.id });
+  }
+}

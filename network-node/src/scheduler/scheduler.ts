@@ -1,0 +1,74 @@
+import type { ClientMessage, MachineMessage } from "@conun/sdk/internal/scheduler";
+import { Clients } from "./clients.ts";
+import { Cluster, type Outgoing, type Peer, type Quota } from "./cluster.ts";
+import type { Database } from "./database.ts";
+import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
+import { balanceCopies, dispatch } from "./placement.ts";
+import { hasEnded, TaskTable } from "./table.ts";
+
+/** A message that is valid for its peer's role, or the end of a connection. */
+export type Incoming =
+  | { readonly peer: Peer; readonly message: ClientMessage | MachineMessage; readonly payload: Uint8Array }
+  | { readonly peer: Peer; readonly message: "closed" };
+
+/** How often the scheduler looks for what has changed with time alone. */
+export const SWEEP_MS = 1_000;
+
+/** A lab's scheduler, without sockets or timers. See docs/design/scheduler.md. */
+export class Scheduler {
+  readonly #database: Database;
+  readonly #cluster: Cluster;
+  readonly #clients: Clients;
+  #sweptAt: number;
+
+  /** @param now Milliseconds since 1970, from a clock that is never set. */
+  constructor(database: Database, quotaOf: (user: string) => Quota, now: number) {
+    this.#database = database;
+    this.#cluster = new Cluster(new TaskTable(database), quotaOf, now);
+    this.#clients = new Clients(this.#cluster);
+    this.#sweptAt = now;
+  }
+
+  /**
+   * Handles all that has arrived in one transaction. If this throws, nothing was stored, and the scheduler is ahead of
+   * its database: close all connections, and make a new one.
+   *
+   * @returns The messages to send. What they report is on disk.
+   */
+  process(arrivals: readonly Incoming[], now: number): Outgoing[] {
+    const cluster = this.#cluster;
+    cluster.now = now;
+    this.#database.transaction(() => {
+      for (const arrival of arrivals) this.#receive(arrival);
+      dispatch(cluster);
+      if (now - this.#sweptAt >= SWEEP_MS) this.#sweep();
+      for (const job of cluster.changedJobs) {
+        this.#clients.report(job);
+        cluster.table.saveJob(job.row);
+        if (hasEnded(job.row) && job.watcher === undefined) cluster.jobs.delete(job.row.id);
+      }
+      cluster.changedJobs.clear();
+    });
+    return cluster.outbox.splice(0);
+  }
+
+  #receive(arrival: Incoming): void {
+    const { peer } = arrival;
+    if (arrival.message === "closed") {
+      if (peer.role === "client") this.#clients.disconnect(peer);
+      else disconnectMachine(this.#cluster, peer);
+    } else if (peer.role === "client") this.#clients.receive(peer, arrival.message as ClientMessage, arrival.payload);
+    else fromMachine(this.#cluster, peer, arrival.message as MachineMessage, arrival.payload);
+  }
+
+  #sweep(): void {
+    const cluster = this.#cluster;
+    this.#sweptAt = cluster.now;
+    cluster.refresh();
+    expireAttempts(cluster);
+    dispatch(cluster);
+    balanceCopies(cluster);
+    dispatch(cluster);
+    this.#clients.sweep();
+  }
+}

@@ -1,0 +1,171 @@
+import type { Resources, TaskResult } from "@conun/sdk/internal/scheduler";
+import type { Database } from "./database.ts";
+import type { ResultLeaf } from "./result-tree.ts";
+import { QUEUED, type TaskState } from "./transition.ts";
+
+export interface JobRow {
+  readonly id: number;
+  readonly user: string;
+  readonly name: string;
+  /** An open job takes tasks. A complete one has all its tasks, and a finished one all their results. */
+  status: "open" | "complete" | "finished" | "cancelled";
+  tasks: number;
+  results: number;
+  fetched: number;
+  /** The billed thread-microseconds. */
+  micros: number;
+  /** Of the tree of its results. */
+  peaks: Uint8Array;
+  /** Of the unfinished tasks' inputs, and of the unfetched outputs. */
+  inputBytes: number;
+  outputBytes: number;
+  /** When its last client left. Null while it has one. */
+  unwatchedSince: number | null;
+}
+
+export interface TaskRow extends Resources {
+  readonly id: number;
+  readonly job: number;
+  readonly index: number;
+  state: TaskState;
+}
+
+type StoredTask = Omit<TaskRow, "state"> & Pick<TaskState, "status"> & Record<"machines" | "lost", string>;
+type Bytes = { readonly bytes: Uint8Array };
+
+const JOBS = `SELECT id, user, name, status, tasks, results, fetched, micros, peaks,
+  input_bytes AS inputBytes, output_bytes AS outputBytes, unwatched_since AS unwatchedSince FROM jobs`;
+const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
+
+export const hasEnded = ({ status }: Pick<JobRow, "status">): boolean =>
+  status === "finished" || status === "cancelled";
+
+const columnsOf = ({ status, machines, lost }: TaskState): string[] => [
+  status,
+  JSON.stringify(machines),
+  JSON.stringify(lost),
+];
+
+const taskOf = ({ status, machines, lost, ...task }: StoredTask): TaskRow => ({
+  ...task,
+  state: { status, machines: JSON.parse(machines), lost: JSON.parse(lost) },
+});
+
+/** The queries for jobs, tasks and results. The caller makes the transaction. */
+export class TaskTable {
+  readonly #database: Database;
+
+  constructor(database: Database) {
+    this.#database = database;
+  }
+
+  addJob(user: string, name: string, description: Uint8Array, now: number): JobRow {
+    const id = this.#database.run("INSERT INTO jobs (user, name) VALUES (?, ?)", user, name);
+    this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
+    this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
+    return this.job(user, name) as JobRow;
+  }
+
+  job(user: string, name: string): JobRow | undefined {
+    return this.#database.get(`${JOBS} WHERE user = ? AND name = ?`, user, name);
+  }
+
+  liveJobs(): JobRow[] {
+    return this.#database.all(`${JOBS} WHERE status IN ('open', 'complete')`);
+  }
+
+  saveJob(row: JobRow): void {
+    const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, fetched = ?, micros = ?, peaks = ?,
+      input_bytes = ?, output_bytes = ?, unwatched_since = ? WHERE id = ?`;
+    const { id, status, tasks, results, fetched, micros, peaks, inputBytes, outputBytes, unwatchedSince } = row;
+    this.#database.run(
+      sql,
+      status,
+      tasks,
+      results,
+      fetched,
+      micros,
+      peaks,
+      inputBytes,
+      outputBytes,
+      unwatchedSince,
+      id,
+    );
+  }
+
+  description(job: number): Uint8Array {
+    return (this.#database.get("SELECT bytes FROM descriptions WHERE job = ?", job) as Bytes).bytes;
+  }
+
+  addTask(job: number, index: number, { threads, seconds }: Resources, input: Uint8Array): void {
+    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)";
+    const id = this.#database.run(sql, job, index, threads, seconds, ...columnsOf(QUEUED));
+    this.#database.run("INSERT INTO inputs VALUES (?, ?)", id, input);
+  }
+
+  task(id: number): TaskRow | undefined {
+    const stored = this.#database.get<StoredTask>("SELECT * FROM tasks WHERE id = ?", id);
+    return stored && taskOf(stored);
+  }
+
+  firstQueued(job: number): TaskRow | undefined {
+    const sql = `SELECT * ${UNFINISHED} AND status = 'queued' ORDER BY "index" LIMIT 1`;
+    const stored = this.#database.get<StoredTask>(sql, job);
+    return stored && taskOf(stored);
+  }
+
+  assignedTasks(job: number): TaskRow[] {
+    return this.#database.all<StoredTask>(`SELECT * ${UNFINISHED} AND status = 'assigned'`, job).map(taskOf);
+  }
+
+  saveTask({ id, state }: TaskRow): void {
+    this.#database.run("UPDATE tasks SET status = ?, machines = ?, lost = ? WHERE id = ?", ...columnsOf(state), id);
+  }
+
+  input(task: number): Uint8Array {
+    return (this.#database.get("SELECT bytes FROM inputs WHERE task = ?", task) as Bytes).bytes;
+  }
+
+  takeInput(task: number): Uint8Array {
+    return (this.#database.get("DELETE FROM inputs WHERE task = ? RETURNING bytes", task) as Bytes).bytes;
+  }
+
+  deleteInputs(job: number): void {
+    this.#database.run(`DELETE FROM inputs WHERE task IN (SELECT id ${UNFINISHED})`, job);
+  }
+
+  addResult(job: number, position: number, leaf: ResultLeaf, output: Uint8Array): void {
+    const { index, code, micros, machine, inputHash, outputHash } = leaf;
+    const sql = "INSERT INTO results VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
+    this.#database.run(sql, job, position, index, code, micros, machine, inputHash, outputHash);
+    this.#database.run("INSERT INTO outputs VALUES (?, ?, ?)", job, position, output);
+  }
+
+  /** The unfetched results from one position up to, but not including, another. */
+  results(job: number, from: number, until: number): (TaskResult & Bytes)[] {
+    const sql = `SELECT position, "index", code, micros, machine, bytes FROM results JOIN outputs USING (job, position)
+      WHERE job = ? AND position >= ? AND position < ? ORDER BY position`;
+    return this.#database.all(sql, job, from, until);
+  }
+
+  /** @returns The number of bytes that were freed. */
+  deleteOutputs(job: number, until: number): number {
+    const sql = "DELETE FROM outputs WHERE job = ? AND position < ? RETURNING length(bytes) AS size";
+    return this.#database.all<{ size: number }>(sql, job, until).reduce((sum, { size }) => sum + size, 0);
+  }
+
+  storedBytes(user: string): Pick<JobRow, "inputBytes" | "outputBytes"> {
+    const sql = "SELECT total(input_bytes) AS inputBytes, total(output_bytes) AS outputBytes FROM jobs WHERE user = ?";
+    return this.#database.get(sql, user) as JobRow;
+  }
+
+  addUsage(user: string, day: number, micros: number): void {
+    const sql = "INSERT INTO usage VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET micros = micros + excluded.micros";
+    this.#database.run(sql, user, day, micros);
+  }
+
+  usageSince(user: string, day: number): number {
+    const sql = "SELECT total(micros) AS micros FROM usage WHERE user = ? AND day >= ?";
+    return (this.#database.get(sql, user, day) as Pick<JobRow, "micros">).micros;
+  }
+}

@@ -1,0 +1,190 @@
+// A lab on a virtual clock: the real scheduler, database and sessions, with queues in place of sockets.
+import { JobSession, MachineSession } from "@conun/sdk/internal/scheduler";
+import { Database } from "../../src/scheduler/database.ts";
+import { Scheduler } from "../../src/scheduler/scheduler.ts";
+
+export const HOUR_MICROS = 3_600e6;
+const NOTHING = new Uint8Array(0);
+
+/** The simulated program takes as many milliseconds as its input says, and returns its job's name with its input. */
+export const outputOf = (name, input) => `${name}: ${input}`;
+
+class Machine {
+  running = new Set();
+  isOffline = false;
+  isFrozen = false;
+  /** Replaces the outcome of each task. */
+  alter = (outcome) => outcome;
+
+  constructor(lab, name, threads) {
+    Object.assign(this, { lab, identity: { role: "machine", name }, threads });
+    this.restart();
+  }
+
+  restart() {
+    this.lab.cut(this);
+    this.running.clear();
+    const run = (task, done) => {
+      const input = Buffer.from(task.input).toString();
+      const job = Buffer.from(task.description).toString();
+      const outcome = { code: 0, output: Buffer.from(outputOf(job, input)) };
+      const running = { ...task, job, endsAt: this.lab.now + Number.parseFloat(input), outcome, done };
+      this.running.add(running);
+      this.lab.starts.push({ job, index: task.index, machine: this.identity.name, at: this.lab.now });
+      const busy = [...this.running].reduce((sum, { threads }) => sum + threads, 0);
+      if (busy > this.threads) throw new Error(`${this.identity.name} runs ${busy} threads.`);
+      return () => Object.assign(running, { endsAt: 0, outcome: undefined });
+    };
+    this.session = new MachineSession({ threads: this.threads, run, now: () => this.lab.now });
+  }
+
+  work() {
+    if (this.isFrozen) return;
+    for (const running of [...this.running].filter(({ endsAt }) => endsAt <= this.lab.now)) {
+      this.running.delete(running);
+      running.done(running.outcome && this.alter(running.outcome));
+    }
+    this.session.tick();
+  }
+}
+
+class Client {
+  tasks = [];
+  results = [];
+  isOffline = false;
+
+  constructor(lab, user, name) {
+    Object.assign(this, { lab, identity: { role: "client", name: user }, name });
+    this.restart();
+  }
+
+  /** Goes on as a new process does, from the counts that the last one saved. */
+  restart() {
+    this.lab.cut(this);
+    const accepted = this.session?.accepted ?? 0;
+    this.outcome = undefined;
+    this.session = new JobSession({
+      name: this.name,
+      description: Buffer.from(this.name),
+      accepted,
+      fetched: this.results.length,
+      onResult: (result, output) =>
+        this.results.push({ ...result, output: `${Buffer.from(output)}`, at: this.lab.now }),
+      onBlocked: (obstacle) => Object.assign(this, { obstacle }),
+      onEnd: (outcome) => Object.assign(this, { outcome }),
+    });
+    for (const { input, resources } of this.tasks.slice(accepted)) this.session.submit(Buffer.from(input), resources);
+    if (this.ending !== undefined) this.session[this.ending]();
+  }
+
+  submit(count, ms, { threads = 1, seconds = 4 * 3_600, padding = 0 } = {}) {
+    for (let done = 0; done < count; done++) {
+      const task = {
+        input: `${ms} ms, task ${this.tasks.length}${" ".repeat(padding)}`,
+        resources: { threads, seconds },
+      };
+      this.tasks.push(task);
+      this.session.submit(Buffer.from(task.input), task.resources);
+    }
+    return this;
+  }
+
+  /** @param how `end` or `cancel`. */
+  finish(how = "end") {
+    this.ending = how;
+    this.session[how]();
+    return this;
+  }
+}
+
+export class SimulatedLab {
+  now = Date.parse("2030-05-01T12:00:00Z");
+  quota = { micros: 30_864 * HOUR_MICROS, firstDay: 0, bytes: 2 ** 30 };
+  machines = [];
+  clients = [];
+  starts = [];
+  failedCommits = 0;
+  #links = new Map();
+  #closed = [];
+
+  constructor(database = new Database(":memory:")) {
+    this.database = database;
+    this.restart();
+  }
+
+  addMachine(threads) {
+    this.machines.push(new Machine(this, `pc-${this.machines.length}`, threads));
+    return this.machines.at(-1);
+  }
+
+  addJob(user, name = `job-${this.clients.length}`) {
+    this.clients.push(new Client(this, user, name));
+    return this.clients.at(-1);
+  }
+
+  /** Ends a connection, and loses the messages on their way. The server may not notice until later. */
+  cut(side, isNoticed = true) {
+    const link = this.#links.get(side);
+    if (link === undefined) return;
+    this.#links.delete(side);
+    side.session.disconnect();
+    this.#closed.push({ peer: link.peer, at: this.now + (isNoticed ? 0 : 10_000) });
+  }
+
+  restart() {
+    for (const side of this.#links.keys()) this.cut(side);
+    this.#closed = [];
+    this.scheduler = new Scheduler(this.database, () => this.quota, this.now);
+  }
+
+  /** Makes SQLite refuse to let the database grow, as a full disk does. */
+  setDiskFull(isFull) {
+    this.database.get(`PRAGMA max_page_count = ${isFull ? 1 : 2 ** 30}`);
+  }
+
+  /** Hands over what the server has sent. The answers wait for the next step. */
+  deliver() {
+    for (const [{ session }, { down }] of this.#links) {
+      for (const { message, payload = NOTHING } of down.splice(0)) session.receive(message, payload);
+    }
+  }
+
+  /** Lets time pass, and then moves each message one way. What the server sends arrives in the next step. */
+  step(ms) {
+    this.now += ms;
+    for (const machine of this.machines) machine.work();
+    const arrivals = this.#closed.filter(({ at }) => at <= this.now).map(({ peer }) => ({ peer, message: "closed" }));
+    this.#closed = this.#closed.filter(({ at }) => at > this.now);
+    for (const side of [...this.machines, ...this.clients]) {
+      if (side.isOffline) this.cut(side);
+      else if (!this.#links.has(side)) this.#connect(side);
+    }
+    this.deliver();
+    for (const { peer, up } of this.#links.values()) arrivals.push(...up.splice(0).map((sent) => ({ peer, ...sent })));
+    try {
+      const byPeer = new Map(this.#links.values().map((link) => [link.peer, link]));
+      for (const sent of this.scheduler.process(arrivals, this.now)) byPeer.get(sent.peer)?.down.push(sent);
+    } catch (error) {
+      if (!/disk is full/.test(error.message)) throw error;
+      this.failedCommits++;
+      this.restart();
+    }
+  }
+
+  run(ms, stepMs = 100) {
+    for (const end = this.now + ms; this.now < end;) this.step(stepMs);
+  }
+
+  runUntil(isDone, stepMs = 100) {
+    for (let steps = 0; !isDone(); steps++) {
+      if (steps === 20_000) throw new Error(`The lab stands still: ${isDone}`);
+      this.step(stepMs);
+    }
+  }
+
+  #connect(side) {
+    const link = { peer: { ...side.identity }, up: [], down: [] };
+    this.#links.set(side, link);
+    side.session.connect((message, payload = NOTHING) => link.up.push({ message, payload }));
+  }
+}
