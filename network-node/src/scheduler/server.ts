@@ -1,0 +1,135 @@
+import type { IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { decodeMessage, encodeMessage, steadyNow } from "@conun/sdk/internal";
+import { clientMessageSchema, machineMessageSchema, SCHEDULER_LIMITS } from "@conun/sdk/internal/scheduler";
+import { type WebSocket, WebSocketServer } from "ws";
+import type { Outgoing, Peer, Quota } from "./cluster.ts";
+import type { Database } from "./database.ts";
+import { type Incoming, Scheduler, SWEEP_MS } from "./scheduler.ts";
+
+export interface SchedulerServerOptions {
+  readonly database: Database;
+  quotaOf(user: string): Quota;
+  /** Hears why a transaction failed, as on a full disk. All peers then have to connect again. */
+  onError(error: unknown): void;
+}
+
+interface Connection {
+  readonly socket: WebSocket;
+  readonly stream: Duplex;
+  heardAt: number;
+}
+
+const SCHEMAS = { client: clientMessageSchema, machine: machineMessageSchema };
+const { headBytes, payloadBytes } = SCHEDULER_LIMITS;
+/** A silent peer is pinged after half of this time, and disconnected after all of it. */
+const SILENCE_MS = 10_000;
+const POLICY_VIOLATION = 1008;
+
+/** Connects a scheduler to WebSockets. All messages that arrive in one turn of the event loop share a commit. */
+export class SchedulerServer implements Disposable {
+  readonly #options: SchedulerServerOptions;
+  readonly #server = new WebSocketServer({ noServer: true, maxPayload: headBytes + payloadBytes });
+  readonly #connections = new Map<Peer, Connection>();
+  readonly #ticking = setInterval(() => this.#tick(), SWEEP_MS / 2);
+  #scheduler: Scheduler | undefined;
+  #arrivals: Incoming[] = [];
+  #turn: NodeJS.Immediate | undefined;
+
+  constructor(options: SchedulerServerOptions) {
+    this.#options = options;
+  }
+
+  /** Takes over an upgrade request whose sender the caller has authenticated. */
+  accept(request: IncomingMessage, stream: Duplex, head: Buffer, identity: Peer): void {
+    this.#server.handleUpgrade(request, stream, head, (socket) => {
+      const peer = { ...identity };
+      if (peer.role === "machine") this.#dropMachine(peer.name);
+      const connection = { socket, stream, heardAt: steadyNow() };
+      this.#connections.set(peer, connection);
+      stream.on("data", () => {
+        connection.heardAt = steadyNow();
+      });
+      socket.on("message", (bytes: Buffer) => this.#receive(peer, bytes));
+      socket.on("error", () => this.#drop(peer));
+      socket.on("close", () => this.#drop(peer));
+    });
+  }
+
+  [Symbol.dispose](): void {
+    clearInterval(this.#ticking);
+    this.#reset();
+  }
+
+  #receive(peer: Peer, bytes: Buffer): void {
+    const connection = this.#connections.get(peer);
+    if (connection === undefined) return;
+    try {
+      const { said, payload } = decodeMessage(bytes, headBytes);
+      if (payload.length > payloadBytes) throw new RangeError("The payload is too large.");
+      this.#enqueue({ peer, message: SCHEMAS[peer.role].parse(said), payload });
+    } catch {
+      connection.socket.close(POLICY_VIOLATION, "The scheduler received a message that is invalid or too large.");
+      this.#drop(peer);
+    }
+  }
+
+  #drop(peer: Peer): void {
+    if (this.#connections.delete(peer)) this.#enqueue({ peer, message: "closed" });
+  }
+
+  /** Ends a machine's earlier connection, whose late greeting would otherwise displace the new one. */
+  #dropMachine(name: string): void {
+    for (const [peer, { socket }] of this.#connections) {
+      if (peer.role !== "machine" || peer.name !== name) continue;
+      socket.terminate();
+      this.#drop(peer);
+    }
+  }
+
+  #enqueue(...arrivals: Incoming[]): void {
+    this.#arrivals.push(...arrivals);
+    this.#turn ??= setImmediate(() => this.#process());
+  }
+
+  #process(): void {
+    const { database, quotaOf, onError } = this.#options;
+    this.#turn = undefined;
+    try {
+      this.#scheduler ??= new Scheduler(database, quotaOf, steadyNow());
+      this.#send(this.#scheduler.process(this.#arrivals.splice(0), steadyNow()));
+    } catch (error) {
+      this.#reset();
+      onError(error);
+    }
+  }
+
+  #send(messages: readonly Outgoing[]): void {
+    for (const [peer, own] of Map.groupBy(messages, ({ peer }) => peer)) {
+      const connection = this.#connections.get(peer);
+      if (connection === undefined) continue;
+      connection.stream.cork();
+      for (const { message, payload } of own) connection.socket.send(encodeMessage(message, payload));
+      connection.stream.uncork();
+    }
+  }
+
+  #tick(): void {
+    for (const { socket, heardAt } of this.#connections.values()) {
+      const silence = steadyNow() - heardAt;
+      if (silence > SILENCE_MS) socket.terminate();
+      else if (silence > SILENCE_MS / 2) socket.ping();
+    }
+    this.#enqueue();
+  }
+
+  /** Forgets all but the database. */
+  #reset(): void {
+    clearImmediate(this.#turn);
+    this.#turn = undefined;
+    this.#scheduler = undefined;
+    this.#arrivals = [];
+    this.#connections.clear();
+    for (const socket of this.#server.clients) socket.terminate();
+  }
+}
