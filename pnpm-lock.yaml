@@ -423,6 +423,9 @@ importers:
       '@conun/storage-node':
         specifier: workspace:*
         version: link:../storage-node
+      '@conun/vm':
+        specifier: workspace:*
+        version: link:../vm
       '@noble/curves':
         specifier: 2.5.2
         version: 2.5.2

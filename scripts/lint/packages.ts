@@ -11,7 +11,7 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["cli-kit", ["sdk"]],
   ["storage-node", ["contracts", "vm", "sdk"]],
   ["worker-node", ["contracts", "vm", "sdk", "cli-kit", "storage-node"]],
-  ["network-node", ["contracts", "sdk", "cli-kit", "storage-node"]],
+  ["network-node", ["contracts", "vm", "sdk", "cli-kit", "storage-node"]],
   ["pay-node", ["contracts", "vm", "sdk", "cli-kit"]],
   ["cli", ["contracts", "vm", "sdk", "cli-kit", "storage-node", "worker-node", "network-node", "pay-node", "examples"]],
   ["subgraph", ["contracts", "vm", "sdk", "cli-kit", "worker-node", "cli"]],

@@ -13,6 +13,7 @@ export type { ClientDeployment } from "../client/client.ts";
 export type { RegistryEventFilter } from "../client/events/get.ts";
 export { chainLag } from "../client/head.ts";
 export { createReadOnlyClient } from "../client/read-only.ts";
+export { signing } from "../client/write.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export type { WorkingCapital } from "../dispute/actions/bonds.ts";
