@@ -10,7 +10,7 @@ const STARTED: Readonly<Record<string, readonly string[]>> = {
   ".": [
     "bench/*.ts",
     "bench/kernels/*.ts",
-    "bench/{plan/million/*,programs/exceptions-side,start/pinning-side,validator/load}.ts",
+    "bench/{breadth/scheduler-process,plan/million/*,programs/exceptions-side,start/pinning-side,validator/load}.ts",
     "ignition/modules/*.ts",
     "scripts/*.ts",
     "scripts/{bundle/{loader,run},ci/{stage,summary},release/entry,suites/{mocha-worker,solidity}}.ts",

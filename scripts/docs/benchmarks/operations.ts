@@ -95,6 +95,18 @@ export const OPERATIONS: Benchmarks = {
       fleet_10000_cpu: "CPU time with 10,000 machines",
     },
   },
+  breadth: {
+    title: "The lab scheduler",
+    about:
+      "The [scheduler](../design/scheduler.md), which labs do not use yet, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output, and the figures are medians of three runs.",
+    labels: {
+      scheduler_tasks_s: "Tasks that take no time",
+      scheduler_cpu_ms: "The scheduler's CPU time for each of them",
+      scheduler_50ms_tasks_s: "Tasks of 50 ms, of which the machines can run 6,000 a second",
+      scheduler_500_jobs_tasks_s: "Tasks that take no time, in 500 jobs of 20 users",
+      scheduler_one_task_ms: "A job of one task, until its end",
+    },
+  },
   open: {
     title: "Open networks",
     about: OPEN_METHOD,

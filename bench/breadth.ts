@@ -1,0 +1,6 @@
+// Ordinary jobs in a lab. Arguments: the parts to run.
+import { schedulerRows } from "./breadth/scheduler.ts";
+import { runParts } from "./lib/parts.ts";
+import type { Bench } from "./lib/report.ts";
+
+export const run: Bench = (context) => runParts(context.args, [["scheduler", schedulerRows]], context);
