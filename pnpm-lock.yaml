@@ -599,6 +599,9 @@ importers:
       undici:
         specifier: 8.14.1
         version: 8.14.1
+      ws:
+        specifier: 8.23.4
+        version: 8.23.4
       yaml:
         specifier: 2.9.1
         version: 2.9.1

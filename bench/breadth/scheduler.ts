@@ -16,15 +16,16 @@ const MACHINES = 300;
 const TASKS = 30_000;
 const RUNS = 3;
 const INPUT_BYTES = 200;
-const RESOURCES = { threads: 1, seconds: 4 * 3_600 };
+const RESOURCES = { threads: 1, memoryMib: 2_048, seconds: 4 * 3_600 };
 
 /** A machine with one thread. A task waits for the milliseconds that its job's description gives, and returns its input. */
 const simulatedMachine = (): MachineSession =>
   new MachineSession({
-    threads: 1,
+    offer: { threads: 1, memoryMib: 8_192 },
     now: () => performance.now(),
-    run({ description: [ms = 0], input }, done) {
-      const outcome = { code: 0, output: input };
+    run({ job, input }, done) {
+      const [ms = 0] = job.description;
+      const outcome = { code: 0, output: input, micros: 1000 * ms };
       if (ms === 0) setImmediate(done, outcome);
       else setTimeout(done, ms, outcome);
       return () => undefined;
@@ -32,7 +33,11 @@ const simulatedMachine = (): MachineSession =>
   });
 
 /** @returns A connected job, and a function that submits all its tasks and waits for the right results. */
-async function openJob(stack: DisposableStack, url: string, taskMs: number): Promise<(tasks: number) => Promise<void>> {
+async function openJob(
+  stack: AsyncDisposableStack,
+  url: string,
+  taskMs: number,
+): Promise<(tasks: number) => Promise<void>> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const right = new Set<number>();
   const job = new JobSession({
@@ -55,7 +60,7 @@ async function openJob(stack: DisposableStack, url: string, taskMs: number): Pro
 async function secondsOf(url: string, { jobs = 1, tasks = TASKS, taskMs = 0 }): Promise<number> {
   const times: number[] = [];
   while (times.length < RUNS) {
-    using stack = new DisposableStack();
+    await using stack = new AsyncDisposableStack();
     const opening = Array.from({ length: jobs }, (_, at) => openJob(stack, `${url}/client/user-${at % 20}`, taskMs));
     const opened = await Promise.all(opening);
     const began = performance.now();
@@ -66,7 +71,7 @@ async function secondsOf(url: string, { jobs = 1, tasks = TASKS, taskMs = 0 }): 
 }
 
 export async function schedulerRows({ log, signal }: BenchContext): Promise<Row[]> {
-  using stack = new DisposableStack();
+  await using stack = new AsyncDisposableStack();
   const folder = stack.use(mkdtempDisposableSync(join(tmpdir(), "conun-scheduler-")));
   const script = join(import.meta.dirname, "scheduler-process.ts");
   const server = stack.use(fork(script, [join(folder.path, "scheduler.db")]));

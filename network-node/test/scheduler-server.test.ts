@@ -9,32 +9,32 @@ import { until } from "../../test/lib/until.ts";
 import { Database } from "../src/scheduler/database.ts";
 import { dial, keepConnected, serveScheduler } from "./lib/scheduler-sockets.ts";
 
-const RESOURCES = { threads: 1, seconds: 60 };
+const RESOURCES = { threads: 1, memoryMib: 1, seconds: 60 };
 
 describe("a lab's scheduler on WebSockets", function () {
   this.timeout(60_000);
-  let stack: DisposableStack;
+  let stack: AsyncDisposableStack;
   let database: Database;
   let path: string;
   let url: string;
   let errors: string[];
 
   beforeEach(async () => {
-    stack = new DisposableStack();
+    stack = new AsyncDisposableStack();
     path = join(stack.use(mkdtempDisposableSync(join(tmpdir(), "conun-scheduler-"))).path, "scheduler.db");
     database = stack.use(new Database(path));
     errors = [];
     ({ url } = stack.use(await serveScheduler(database, (error) => errors.push(error.message))));
   });
-  afterEach(() => stack.dispose());
+  afterEach(() => stack.disposeAsync());
 
   it("returns each result once, although its disk is full for a while", async () => {
     const run = ({ input }, done) => {
-      setImmediate(done, { code: 0, output: input.toReversed() });
+      setImmediate(done, { code: 0, micros: 1, output: input.toReversed() });
       return () => undefined;
     };
     for (const name of ["a", "b"]) {
-      const machine = new MachineSession({ threads: 2, run, now: () => performance.now() });
+      const machine = new MachineSession({ offer: { threads: 2, memoryMib: 2 }, run, now: () => performance.now() });
       stack.use(keepConnected(`${url}/machine/${name}`, machine));
     }
     const inputs = Array.from({ length: 200 }, (_, index) => Uint8Array.from({ length: 3_000 }, (_, at) => index * at));
@@ -69,7 +69,7 @@ describe("a lab's scheduler on WebSockets", function () {
       Uint8Array.of(1),
       encodeMessage({ ...open, job: "../a" }),
       encodeMessage(open, new Uint8Array(SCHEDULER_LIMITS.payloadBytes + 1)),
-      encodeMessage({ type: "hello", threads: 1, tasks: [] }),
+      encodeMessage({ type: "hello", threads: 1, memoryMib: 1, tasks: [] }),
     ]) {
       const socket = dial(`${url}/client/ada`);
       await once(socket, "open");

@@ -1,4 +1,5 @@
 import { hash } from "node:crypto";
+import { WITHDRAWN } from "@conun/sdk/internal/scheduler";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { volume } from "../../test/lib/volume.ts";
@@ -41,6 +42,14 @@ describe("a lab's scheduler", () => {
       machineHangs: (lab, at) => Object.assign(pick(lab.machines, at), { isFrozen: at % 3 === 0 }),
       clientLeaves: (lab, at) => Object.assign(pick(lab.clients, at), { isOffline: at % 3 === 0 }),
       diskFills: (lab, at) => lab.setDiskFull(at % 2 === 0),
+      machineDeclines(lab, at) {
+        pick(lab.machines, at).alter = (outcome) => (at % 4 === 0 ? { refusal: "no" } : outcome);
+      },
+      offerChanges(lab, at) {
+        const { session, offer } = pick(lab.machines, at);
+        session.setOffer({ ...offer, threads: at % (offer.threads + 1) });
+      },
+      userWithdraws: (lab, at) => pick(lab.clients, at).withdraw(at >> 2),
       userCancels: (lab, at) => at % 8 === 0 && pick(lab.clients, at / 8).finish("cancel"),
     };
     const move = fc.record({
@@ -48,6 +57,7 @@ describe("a lab's scheduler", () => {
       tasks: fc.nat(4),
       taskMs: fc.constantFrom(1, 1, 30, 900, 40_000),
       threads: fc.constantFrom(1, 1, 2),
+      memoryMib: fc.constantFrom(1, 400, 1_024),
       fault: fc.constantFrom("none", ...Object.keys(FAULTS)),
       at: fc.nat(23),
       steps: fc.array(fc.constantFrom(1, 20, 1_100, 31_000), { maxLength: 4 }),
@@ -59,7 +69,10 @@ describe("a lab's scheduler", () => {
       expect(indexes).to.deep.equal(ending === "end" ? [...tasks.keys()] : [...new Set(indexes)]);
       if (ending === "end") expect(outcome).to.deep.equal({ isCancelled: false });
       else expect(outcome).to.deep.equal({ isCancelled: true });
-      for (const { index, output } of results) expect(output).to.equal(outputOf(name, tasks[index].input));
+      for (const { index, code, output, micros } of results) {
+        if (code === WITHDRAWN) expect([client.withdrawn.has(index), micros]).to.deep.equal([true, 0]);
+        else expect(output).to.equal(outputOf(name, tasks[index].input));
+      }
       const row = lab.database.get("SELECT * FROM jobs WHERE name = ?", name);
       const micros = results.reduce((sum, result) => sum + result.micros, 0);
       expect(row).to.include({ micros, results: results.length, input_bytes: 0, output_bytes: 0 });
@@ -78,15 +91,19 @@ describe("a lab's scheduler", () => {
         const lab = labOf(1, 2, 3);
         using _ = lab.database;
         for (const user of ["ada", "ada", "bob"]) lab.addJob(user);
-        for (const { job, tasks, taskMs, threads, fault, at, steps } of moves) {
+        for (const { job, tasks, taskMs, threads, memoryMib, fault, at, steps } of moves) {
           if (lab.clients[job].ending === undefined)
-            lab.clients[job].submit(tasks, taskMs, { threads, padding: 1_500 });
+            lab.clients[job].submit(tasks, taskMs, { threads, memoryMib, padding: 1_500 });
           FAULTS[fault](lab, at);
           for (const ms of steps) lab.step(ms);
         }
         lab.setDiskFull(false);
         for (const side of [...lab.machines, ...lab.clients])
           Object.assign(side, { isOffline: false, isFrozen: false });
+        for (const machine of lab.machines) {
+          machine.alter = (outcome) => outcome;
+          machine.session.setOffer(machine.offer);
+        }
         for (const client of lab.clients) if (client.ending === undefined) client.finish();
         const mendedAt = lab.now;
         lab.runUntil(() => lab.clients.every(({ outcome }) => outcome !== undefined), 3_000);
@@ -153,10 +170,36 @@ describe("a lab's scheduler", () => {
 
     it("moves a task away from a machine that cannot run it", () => {
       const lab = labOf(8, 1);
-      lab.machines[0].alter = () => undefined;
+      lab.machines[0].alter = () => ({ refusal: "It lacks the disk." });
       const job = lab.addJob("ada").submit(1, 100).finish();
       lab.runUntil(() => job.outcome);
       expect(lab.starts.map(({ machine }) => machine)).to.deep.equal(["pc-0", "pc-1"]);
+    });
+
+    it("says why all machines decline a job, gives them other jobs meanwhile, and asks them again", () => {
+      const lab = labOf(1);
+      const [machine] = lab.machines;
+      machine.alter = () => ({ refusal: "It lacks the disk." });
+      const declined = lab.addJob("ada").submit(1, 100).finish();
+      lab.run(2_000);
+      expect(declined).to.include({ obstacle: "machine", detail: "pc-0: It lacks the disk." });
+      machine.alter = (outcome) => outcome;
+      const other = lab.addJob("bob").submit(1, 100).finish();
+      lab.run(1_000);
+      expect([declined.results.length, other.results.length]).to.deep.equal([0, 1]);
+      lab.run(30_000, 500);
+      expect(declined.results).to.have.length(1);
+    });
+
+    it("stops a withdrawn task, also if the connection was down then, and runs the others", () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(2, 600_000).submit(1, 100).finish();
+      lab.run(1_000);
+      lab.cut(job);
+      for (const index of [1, 0]) job.withdraw(index);
+      lab.run(1_000);
+      expect(job.results.map(({ code }) => code)).to.deep.equal([WITHDRAWN, WITHDRAWN, 0]);
+      expect(lab.starts.map(({ index }) => index)).to.deep.equal([0, 2]);
     });
 
     it("runs no task twice for a client that died before it heard that the server had it", () => {
@@ -242,6 +285,28 @@ describe("a lab's scheduler", () => {
       expect(wide.results).to.have.length(1);
     });
 
+    it("fills the threads beside a task that takes most of the memory, and makes room for such a task", () => {
+      const lab = labOf(4);
+      const small = lab.addJob("ada");
+      for (let task = 0; task < 200; task++) small.submit(1, 1_000 + 170 * (task % 7), { memoryMib: 250 });
+      lab.run(3_000);
+      const large = lab.addJob("bob").submit(1, 60_000, { memoryMib: 1_000 });
+      lab.run(4_000);
+      small.finish("cancel");
+      const tiny = lab.addJob("eve").submit(9, 60_000);
+      lab.run(1_000);
+      expect([small, large, tiny].map((job) => runningOf(lab, job).length)).to.deep.equal([0, 1, 3]);
+    });
+
+    it("cancels the jobs of a revoked user", () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(2, 600_000);
+      lab.run(1_000);
+      lab.quota = { ...lab.quota, isRevoked: true };
+      lab.run(2_000);
+      expect([job.outcome, runningOf(lab, job)]).to.deep.equal([{ isCancelled: true }, []]);
+    });
+
     it("sends short tasks ahead, and takes them back from behind a long one", () => {
       const lab = labOf(1);
       const job = lab.addJob("ada").submit(5, 1).submit(1, 600_000).submit(30, 1);
@@ -290,7 +355,7 @@ describe("a lab's scheduler", () => {
       expect(startsOf(lab, job)).to.have.length(5);
 
       lab.now += 86_400_000;
-      lab.quota = { ...lab.quota, firstDay: Math.floor(lab.now / 86_400_000) };
+      lab.quota = { ...lab.quota, period: { from: Math.floor(lab.now / 86_400_000), until: 2 ** 20 } };
       lab.run(3_000);
       expect([runningOf(lab, job).length, job.obstacle]).to.deep.equal([2, null]);
     });

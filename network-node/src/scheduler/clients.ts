@@ -1,5 +1,5 @@
 // What the scheduler does with its clients' messages, and what it tells them.
-import type { ClientMessage } from "@conun/sdk/internal/scheduler";
+import { type ClientMessage, WITHDRAWN } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job, Peer } from "./cluster.ts";
 import { obstacleOf } from "./placement.ts";
 import { hasEnded } from "./table.ts";
@@ -50,19 +50,22 @@ export class Clients {
     this.#detach(job);
   }
 
-  /** Tells clients why their jobs stand still, and completes the jobs that nobody comes back to. */
+  /** Tells clients why their jobs stand still, and ends the jobs of users who were revoked or do not come back. */
   sweep(): void {
     const cluster = this.#cluster;
     for (const job of cluster.jobs.values()) {
-      const { row, watcher, share } = job;
+      const { row, watcher, share, account } = job;
+      if (account.quota.isRevoked && !hasEnded(row)) this.#cancel(job);
       if (watcher === undefined) {
         const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
         if (row.status === "open" && isAbandoned) cluster.setStatus(job, "complete");
         continue;
       }
       const obstacle = share.units > 0 ? null : (obstacleOf(cluster, job) ?? null);
-      if (obstacle !== watcher.obstacle) cluster.send(watcher.peer, { type: "blocked", job: row.name, obstacle });
+      if (obstacle === watcher.obstacle) continue;
       watcher.obstacle = obstacle;
+      const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
+      cluster.send(watcher.peer, { type: "blocked", job: row.name, obstacle, detail });
     }
   }
 
@@ -101,6 +104,9 @@ export class Clients {
         if (message.tasks !== job.row.tasks) return `The job has ${job.row.tasks} tasks, not ${message.tasks}.`;
         this.#cluster.setStatus(job, "complete");
         return undefined;
+      case "withdraw":
+        if (!hasEnded(job.row)) this.#withdraw(job, message.index);
+        return undefined;
       case "cancel":
         if (!hasEnded(job.row)) this.#cancel(job);
         return undefined;
@@ -124,6 +130,15 @@ export class Clients {
     cluster.addBytes(job, "inputBytes", input.length);
     if (job.next === undefined) cluster.findNext(job);
     return undefined;
+  }
+
+  #withdraw({ row }: Job, index: number): void {
+    const cluster = this.#cluster;
+    const stored = cluster.table.unfinishedTask(row.id, index);
+    if (stored === undefined) return;
+    const task = cluster.assigned.get(stored.id) ?? stored;
+    cluster.apply(task, { type: "withdraw" });
+    cluster.addResult(task, { code: WITHDRAWN, micros: 0, machine: "" }, new Uint8Array(0));
   }
 
   #cancel(job: Job): void {

@@ -1,5 +1,7 @@
-import type { Obstacle, Resources, ToClient, ToMachine } from "@conun/sdk/internal/scheduler";
-import { Share, UNITS_PER_THREAD } from "./share.ts";
+import type { Obstacle, Offer, Resources, TaskResult, ToClient, ToMachine } from "@conun/sdk/internal/scheduler";
+import type { Period } from "../access/periods.ts";
+import { appendLeaf, sha256 } from "./result-tree.ts";
+import { PARTS, Share } from "./share.ts";
 import { hasEnded, type JobRow, type TaskRow, type TaskTable } from "./table.ts";
 import { type TaskEvent, transition } from "./transition.ts";
 
@@ -17,11 +19,13 @@ export interface Outgoing {
 }
 
 export interface Quota {
-  /** The thread-microseconds of the current period, which began on `firstDay`, in days since 1970. */
+  /** The thread-microseconds of the current period. */
   readonly micros: number;
-  readonly firstDay: number;
+  readonly period: Period;
   /** The limit of the user's waiting inputs, and that of their unfetched outputs. */
   readonly bytes: number;
+  /** The jobs of a user whose invitation has ended are cancelled. */
+  readonly isRevoked?: boolean;
 }
 
 export interface Account extends Pick<JobRow, "inputBytes" | "outputBytes"> {
@@ -50,30 +54,36 @@ export interface Job {
   /** A moving average of its tasks' durations. */
   usualMs: number | undefined;
   watcher: Watcher | undefined;
-  /** The machine that is being emptied for its next task, which needs several threads. */
+  /** The machine that is being emptied for its next task, which needs several threads or much memory. */
   reservation: Machine | undefined;
+  /** The machines that have declined it, by name. Each is asked again after its time. */
+  readonly declined: Map<string, { readonly reason: string; readonly until: number }>;
 }
 
 export interface Attempt {
   readonly task: TaskRow;
   readonly startedAt: number;
-  units: number;
+  /** The parts of its task's resources that it takes. */
+  parts: number;
 }
 
 export interface Machine {
   readonly name: string;
   readonly attempts: Map<number, Attempt>;
-  /** The attempts that count as less than their threads, because their tasks are expected to be short. */
+  /** The attempts that count as less than their resources, because their tasks are expected to be short. */
   readonly short: Set<Attempt>;
   /** The jobs whose descriptions it has got on this connection. */
   readonly jobs: Set<number>;
-  threads: number;
-  usedUnits: number;
+  /** The parts of threads and of mebibytes that its attempts take. */
+  readonly used: Record<keyof Offer, number>;
+  offer: Offer;
   peer: Peer | undefined;
   heardAt: number;
   /** It gets no tasks until then, because it has failed to run one. */
   restsUntil: number;
 }
+
+const NOTHING: Offer = { threads: 0, memoryMib: 0 };
 
 export const limitMicrosOf = ({ threads, seconds }: Resources): number => threads * seconds * 1e6;
 
@@ -107,7 +117,7 @@ export class Cluster {
     if (known !== undefined) return known;
     const account = this.#accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
     const unknown = { next: undefined, usualMs: undefined, watcher: undefined, reservation: undefined };
-    const job: Job = { row, account, share: new Share(), ...unknown };
+    const job: Job = { row, account, share: new Share(), declined: new Map(), ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -121,8 +131,8 @@ export class Cluster {
 
   machine(name: string): Machine {
     return this.machines.getOrInsertComputed(name, () => {
-      const offline = { threads: 0, peer: undefined, heardAt: this.now, restsUntil: 0 };
-      return { name, attempts: new Map(), short: new Set(), jobs: new Set(), usedUnits: 0, ...offline };
+      const offline = { offer: NOTHING, peer: undefined, heardAt: this.now, restsUntil: 0 };
+      return { name, attempts: new Map(), short: new Set(), jobs: new Set(), used: { ...NOTHING }, ...offline };
     });
   }
 
@@ -148,22 +158,42 @@ export class Cluster {
     for (const name of before.machines) if (!after.machines.includes(name)) this.#endAttempt(this.machine(name), task);
     for (const name of after.machines)
       if (!before.machines.includes(name)) this.#beginAttempt(this.machine(name), task);
-    if (before.status === "queued") this.#reserve(task);
-    else if (after.status !== "assigned") this.#unreserve(task);
+    if (before.status !== "assigned" && after.status === "assigned") this.#reserve(task);
+    if (before.status === "assigned" && after.status !== "assigned") this.#unreserve(task);
     if (before.status === "queued" || after.status === "queued") this.findNext(this.jobOf(task));
     return true;
   }
 
   /** Changes the part of its machine that an attempt takes. */
-  setUnits(machine: Machine, attempt: Attempt, units: number): void {
+  setParts(machine: Machine, attempt: Attempt, parts: number): void {
+    const { threads, memoryMib } = attempt.task;
     const { share, account } = this.jobOf(attempt.task);
-    const added = units - attempt.units;
-    attempt.units = units;
-    if (units > 0 && units < attempt.task.threads * UNITS_PER_THREAD) machine.short.add(attempt);
+    const added = parts - attempt.parts;
+    attempt.parts = parts;
+    if (parts > 0 && parts < PARTS) machine.short.add(attempt);
     else machine.short.delete(attempt);
-    machine.usedUnits += added;
-    share.add(added, this.now);
-    account.share.add(added, this.now);
+    machine.used.threads += added * threads;
+    machine.used.memoryMib += added * memoryMib;
+    share.add(added * threads, this.now);
+    account.share.add(added * threads, this.now);
+  }
+
+  /** Stores and bills the result of a task that has just become finished. */
+  addResult(task: TaskRow, result: Pick<TaskResult, "code" | "machine" | "micros">, output: Uint8Array): void {
+    const { table } = this;
+    const job = this.jobOf(task);
+    const { row, account } = job;
+    const { micros } = result;
+    const input = table.takeInput(task.id);
+    const leaf = { index: task.index, ...result, inputHash: sha256(input), outputHash: sha256(output) };
+    table.addResult(row.id, row.results, leaf, output);
+    table.addUsage(row.user, this.now, { micros, jobs: 0 });
+    row.peaks = appendLeaf(row.peaks, row.results++, leaf);
+    row.micros += micros;
+    account.usedMicros += micros;
+    this.addBytes(job, "inputBytes", -input.length);
+    this.addBytes(job, "outputBytes", output.length);
+    this.setStatus(job, row.status);
   }
 
   addBytes(job: Job, kind: "inputBytes" | "outputBytes", bytes: number): void {
@@ -182,22 +212,25 @@ export class Cluster {
     }
   }
 
-  /** Reads the quotas again, and lets recent use fade. */
+  /** Reads the quotas again, and lets recent use and machines' refusals fade. */
   refresh(): void {
     for (const account of this.#accounts.values()) {
       const quota = this.#quotaOf(account.user);
-      if (quota.firstDay !== account.quota.firstDay) {
-        account.usedMicros = this.table.usageSince(account.user, quota.firstDay);
+      if (quota.period.from !== account.quota.period.from) {
+        account.usedMicros = this.table.usageIn(account.user, quota.period).micros;
       }
       account.quota = quota;
       account.share.add(0, this.now);
     }
-    for (const { share } of this.jobs.values()) share.add(0, this.now);
+    for (const { share, declined } of this.jobs.values()) {
+      share.add(0, this.now);
+      for (const [name, { until }] of declined) if (until <= this.now) declined.delete(name);
+    }
   }
 
   #loadAccount(user: string): Account {
     const quota = this.#quotaOf(user);
-    const usedMicros = this.table.usageSince(user, quota.firstDay);
+    const usedMicros = this.table.usageIn(user, quota.period).micros;
     return { user, share: new Share(), quota, usedMicros, reservedMicros: 0, ...this.table.storedBytes(user) };
   }
 
@@ -212,13 +245,13 @@ export class Cluster {
   }
 
   #beginAttempt(machine: Machine, task: TaskRow): void {
-    const attempt = { task, startedAt: this.now, units: 0 };
+    const attempt = { task, startedAt: this.now, parts: 0 };
     machine.attempts.set(task.id, attempt);
-    this.setUnits(machine, attempt, task.threads * UNITS_PER_THREAD);
+    this.setParts(machine, attempt, PARTS);
   }
 
   #endAttempt(machine: Machine, task: TaskRow): void {
-    this.setUnits(machine, machine.attempts.get(task.id) as Attempt, 0);
+    this.setParts(machine, machine.attempts.get(task.id) as Attempt, 0);
     machine.attempts.delete(task.id);
     this.send(machine.peer, { type: "drop", task: task.id });
   }

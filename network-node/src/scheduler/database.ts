@@ -2,6 +2,9 @@ import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
 import { atomically, openExclusiveDatabase } from "@conun/sdk/internal/database";
 import { networkError } from "../errors.ts";
 
+/** In a validator's `data` folder. */
+export const SCHEDULER_FILE = "scheduler.db";
+
 const MIGRATIONS = [
   `CREATE TABLE jobs (
     id INTEGER PRIMARY KEY, user TEXT NOT NULL, name TEXT NOT NULL,
@@ -13,7 +16,7 @@ const MIGRATIONS = [
   CREATE TABLE descriptions (job INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE tasks (
     id INTEGER PRIMARY KEY, job INTEGER NOT NULL, "index" INTEGER NOT NULL, threads INTEGER NOT NULL,
-    seconds INTEGER NOT NULL, status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL);
+    memoryMib INTEGER NOT NULL, seconds INTEGER NOT NULL, status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL);
   CREATE INDEX unfinished_tasks ON tasks (job, status, "index") WHERE status != 'finished';
   CREATE TABLE inputs (task INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE results (
@@ -22,7 +25,8 @@ const MIGRATIONS = [
     PRIMARY KEY (job, position)) WITHOUT ROWID;
   CREATE TABLE outputs (job INTEGER NOT NULL, position INTEGER NOT NULL, bytes BLOB NOT NULL, UNIQUE (job, position));
   CREATE TABLE usage (
-    user TEXT NOT NULL, day INTEGER NOT NULL, micros INTEGER NOT NULL, PRIMARY KEY (user, day)) WITHOUT ROWID;
+    user TEXT NOT NULL, day INTEGER NOT NULL, micros INTEGER NOT NULL, jobs INTEGER NOT NULL,
+    PRIMARY KEY (user, day)) WITHOUT ROWID;
   CREATE TABLE unsettled (job INTEGER PRIMARY KEY, spec TEXT, since INTEGER NOT NULL);
   CREATE TABLE statements (
     job INTEGER NOT NULL, batch INTEGER NOT NULL, results INTEGER NOT NULL, micros INTEGER NOT NULL,
@@ -59,6 +63,11 @@ export class Database implements Disposable {
 
   transaction(write: () => void): void {
     atomically(this.#connection, write);
+  }
+
+  /** Writes a consistent copy to a new file. */
+  copyTo(path: string): void {
+    this.run("VACUUM INTO ?", path);
   }
 
   [Symbol.dispose](): void {

@@ -33,7 +33,7 @@ export interface LedgerOptions extends StatementTerms {
   readonly database: Database;
   /** The only member of the pool. It has stake for the market. */
   readonly operator: Client;
-  /** The account with which the server posts a user's jobs. It has CON, and has approved the market. */
+  /** The account with which the server posts a user's jobs. It has CON for the next step, and has approved the market. */
   posterOf(user: string): Promise<Client>;
   /** Hears why a job's step failed. The next pass tries it again. */
   onError(error: unknown): void;
@@ -50,7 +50,7 @@ interface Posting {
 
 type Opening = Parameters<typeof reveal>[1]["openings"][number];
 
-const JOBS_AT_ONCE = 16;
+export const JOBS_AT_ONCE = 16;
 
 /** Nobody can copy a result in a pool of one, so the salt need not be secret. */
 const openingOf = ({ batch, root, micros }: Statement): Opening => ({
@@ -95,17 +95,19 @@ export class StatementLedger {
     const job = this.#statements.unsettled(id);
     if (job === undefined) return false;
     const statement = this.#statements.due(job, now);
-    const poster = await this.#options.posterOf(job.user);
     const { spec } = job;
-    if (spec === undefined) {
+    const jobId = spec && jobIdOf({ ...this.#options.operator.deployment, spec });
+    const isPosted = jobId !== undefined && this.#posted.has(jobId);
+    if (isPosted && statement === undefined && !hasEnded(job)) return false;
+    const poster = await this.#options.posterOf(job.user);
+    if (spec === undefined || jobId === undefined) {
       const description = new TaskTable(this.#options.database).description(id);
       this.#statements.setSpec(id, await statementSpec(poster, { ...this.#options, ...job, description, signal }));
       return true;
     }
-    const posting = { job, spec, jobId: jobIdOf({ ...poster.deployment, spec }), poster, signal };
-    if (!this.#posted.has(posting.jobId)) await this.#post(posting);
+    const posting = { job, spec, jobId, poster, signal };
+    if (!isPosted) await this.#post(posting);
     else if (statement !== undefined) await this.#pay(posting, statement);
-    else if (!hasEnded(job)) return false;
     else if (await this.#retire(posting)) this.#statements.markSettled(id);
     return true;
   }

@@ -1,9 +1,7 @@
 // What the scheduler does with its machines' messages, and with their silence.
 import type { MachineMessage } from "@conun/sdk/internal/scheduler";
-import { dayOf } from "../access/periods.ts";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
-import { appendLeaf, sha256 } from "./result-tree.ts";
-import { UNITS_PER_THREAD } from "./share.ts";
+import { PARTS } from "./share.ts";
 import { hasEnded, type TaskRow } from "./table.ts";
 
 type Message<Type> = Extract<MachineMessage, { type: Type }>;
@@ -12,8 +10,10 @@ type Message<Type> = Extract<MachineMessage, { type: Type }>;
 const LOST_AFTER_MS = 30_000;
 /** A machine enforces time limits. The scheduler withdraws a task if that has not happened after this time more. */
 const GRACE_MS = 60_000;
-/** After a failure a machine gets no tasks for this long, so that the task goes to another one. */
+/** A machine that lets a task run on gets no tasks for this long, so that the task goes to another one. */
 const REST_MS = 10_000;
+/** A machine that has declined a job is asked again after this time, because its owner or its disk may change. */
+const DECLINED_MS = 30_000;
 /** The weight of the newest result in a job's usual duration. */
 const SMOOTHING = 0.2;
 
@@ -23,11 +23,17 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
     greet(cluster, machine, peer, message);
     return;
   }
+  // An older connection can outlive the next one's greeting.
+  if (machine.peer !== peer) return;
+  if (message.type === "offer") {
+    machine.offer = message;
+    return;
+  }
   const task = machine.attempts.get(message.task)?.task;
-  // A withdrawal can cross a result, and an older connection can outlive the next one's greeting.
-  if (task === undefined || machine.peer !== peer) return;
+  // A withdrawal can cross a result.
+  if (task === undefined) return;
   if (message.type === "result") finish(cluster, machine, task, message, payload);
-  else if (message.hasFailed) fail(cluster, machine, task);
+  else if (message.type === "decline") decline(cluster, machine, task, message.reason);
   else takeBack(cluster, machine, task);
 }
 
@@ -45,15 +51,15 @@ export function expireAttempts(cluster: Cluster): void {
     const isLost = peer === undefined && cluster.now - heardAt > LOST_AFTER_MS;
     for (const { task, startedAt } of attempts.values()) {
       if (isLost) cluster.apply(task, { type: "lose", machine: name });
-      else if (cluster.now - startedAt > task.seconds * 1000 + GRACE_MS) fail(cluster, machine, task);
+      else if (cluster.now - startedAt > task.seconds * 1000 + GRACE_MS) withdrawOverdue(cluster, machine, task);
     }
     if (isLost) cluster.machines.delete(name);
   }
 }
 
 /** Makes the table and the machine agree on what the machine holds. */
-function greet(cluster: Cluster, machine: Machine, peer: Peer, { threads, tasks }: Message<"hello">): void {
-  Object.assign(machine, { peer, threads });
+function greet(cluster: Cluster, machine: Machine, peer: Peer, { tasks, ...offer }: Message<"hello">): void {
+  Object.assign(machine, { peer, offer });
   machine.jobs.clear();
   const held = new Set(tasks);
   for (const { task } of machine.attempts.values()) {
@@ -81,26 +87,19 @@ function finish(
   output: Uint8Array,
 ): void {
   cluster.apply(task, { type: "finish", machine: name });
-  const { table } = cluster;
-  const job = cluster.jobOf(task);
-  const { row, account } = job;
-  const input = table.takeInput(task.id);
   const micros = Math.min(result.micros * task.threads, limitMicrosOf(task));
-  const hashes = { inputHash: sha256(input), outputHash: sha256(output) };
-  const leaf = { index: task.index, code: result.code, micros, machine: name, ...hashes };
-  table.addResult(row.id, row.results, leaf, output);
-  table.addUsage(row.user, dayOf(cluster.now), micros);
-  row.peaks = appendLeaf(row.peaks, row.results++, leaf);
-  row.micros += micros;
-  account.usedMicros += micros;
-  cluster.addBytes(job, "inputBytes", -input.length);
-  cluster.addBytes(job, "outputBytes", output.length);
-  cluster.setStatus(job, row.status);
+  cluster.addResult(task, { code: result.code, micros, machine: name }, output);
+  const job = cluster.jobOf(task);
   const ms = micros / task.threads / 1000;
   job.usualMs = SMOOTHING * ms + (1 - SMOOTHING) * (job.usualMs ?? ms);
 }
 
-function fail(cluster: Cluster, machine: Machine, task: TaskRow): void {
+function decline(cluster: Cluster, { name }: Machine, task: TaskRow, reason: string): void {
+  cluster.jobOf(task).declined.set(name, { reason, until: cluster.now + DECLINED_MS });
+  cluster.apply(task, { type: "release", machine: name });
+}
+
+function withdrawOverdue(cluster: Cluster, machine: Machine, task: TaskRow): void {
   cluster.apply(task, { type: "release", machine: machine.name });
   machine.restsUntil = cluster.now + REST_MS;
 }
@@ -108,7 +107,5 @@ function fail(cluster: Cluster, machine: Machine, task: TaskRow): void {
 /** A machine returns a task if those before it are not short after all, so these take whole threads from now on. */
 function takeBack(cluster: Cluster, machine: Machine, task: TaskRow): void {
   cluster.apply(task, { type: "release", machine: machine.name });
-  for (const attempt of machine.short) {
-    cluster.setUnits(machine, attempt, attempt.task.threads * UNITS_PER_THREAD);
-  }
+  for (const attempt of machine.short) cluster.setParts(machine, attempt, PARTS);
 }

@@ -1,7 +1,7 @@
 // Decides which task gets a free thread, and on which machine.
 import type { Obstacle } from "@conun/sdk/internal/scheduler";
 import { type Attempt, type Cluster, canAfford, type Job, type Machine } from "./cluster.ts";
-import { UNITS_PER_THREAD } from "./share.ts";
+import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
 /** Each thread holds about this much work ahead, which covers a round trip and a commit. */
@@ -11,34 +11,44 @@ const SHORT_MS = 500;
 /** A task is slow after this multiple of its job's usual duration, and this time more. */
 const SLOW = { factor: 1.5, ms: 2_000 } as const;
 
-const freeUnitsOf = ({ threads, usedUnits }: Machine): number => threads * UNITS_PER_THREAD - usedUnits;
+const freeOn = ({ offer, used }: Machine, resource: keyof typeof offer): number =>
+  offer[resource] * PARTS - used[resource];
 
-function unitsOf({ usualMs = Number.POSITIVE_INFINITY }: Job, { threads }: TaskRow): number {
-  const depth = usualMs > SHORT_MS ? 1 : Math.min(UNITS_PER_THREAD, 1 + Math.ceil(AHEAD_MS / usualMs));
-  return threads * Math.floor(UNITS_PER_THREAD / depth);
+/** The parts of such tasks that a machine has room for. */
+const roomOn = (machine: Machine, { threads, memoryMib }: TaskRow): number =>
+  Math.min(freeOn(machine, "threads") / threads, freeOn(machine, "memoryMib") / memoryMib);
+
+/** Whether a machine would take a task if it were idle. */
+const suits = ({ name, offer }: Machine, { declined }: Job, { threads, memoryMib }: TaskRow): boolean =>
+  offer.threads >= threads && offer.memoryMib >= memoryMib && !declined.has(name);
+
+function partsOf({ usualMs = Number.POSITIVE_INFINITY }: Job): number {
+  const depth = usualMs > SHORT_MS ? 1 : Math.min(PARTS, 1 + Math.ceil(AHEAD_MS / usualMs));
+  return Math.floor(PARTS / depth);
 }
 
-function accountObstacle({ account }: Job, task: TaskRow): Obstacle | undefined {
-  if (!canAfford(account, task)) return "quota";
-  return account.outputBytes >= account.quota.bytes ? "storage" : undefined;
-}
+const hasFullStorage = ({ account }: Job): boolean => account.outputBytes >= account.quota.bytes;
+
+const isWithinQuotas = (job: Job, task: TaskRow): boolean => canAfford(job.account, task) && !hasFullStorage(job);
 
 const usableMachines = ({ machines, now }: Cluster): Machine[] =>
   [...machines.values()].filter(({ peer, restsUntil }) => peer !== undefined && restsUntil <= now);
 
 /** Why a job's next task would not start even if the lab were idle. */
 export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
-  const { next } = job;
+  const { next, account } = job;
   if (next === undefined) return undefined;
-  const fits = cluster.machines.values().some(({ peer, threads }) => peer !== undefined && threads >= next.threads);
-  return fits ? accountObstacle(job, next) : "machine";
+  if (!canAfford({ ...account, reservedMicros: 0 }, next)) return "quota";
+  if (hasFullStorage(job)) return "storage";
+  const hasMachine = cluster.machines.values().some((one) => one.peer !== undefined && suits(one, job, next));
+  return hasMachine ? undefined : "machine";
 }
 
-/** The machine with the most room among those that are large enough for a task. */
-function roomiest(machines: Iterable<Machine>, { threads }: TaskRow): Machine | undefined {
+/** The machine with the most room for a task, among those that suit it. */
+function roomiest(machines: Iterable<Machine>, job: Job, task: TaskRow): Machine | undefined {
   let best: Machine | undefined;
   for (const machine of machines) {
-    if (machine.threads >= threads && (best === undefined || freeUnitsOf(machine) > freeUnitsOf(best))) best = machine;
+    if (suits(machine, job, task) && (best === undefined || roomOn(machine, task) > roomOn(best, task))) best = machine;
   }
   return best;
 }
@@ -46,13 +56,15 @@ function roomiest(machines: Iterable<Machine>, { threads }: TaskRow): Machine | 
 const firstInLine = (jobs: ReadonlySet<Job>): Job =>
   jobs.values().reduce((a, b) => ((a.account.share.compare(b.account.share) || a.share.compare(b.share)) > 0 ? b : a));
 
-function assign(cluster: Cluster, task: TaskRow, machine: Machine, units: number): void {
-  const { id, job, index, threads, seconds } = task;
+function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number): void {
+  const { id, job, index, threads, memoryMib, seconds } = task;
   if (!cluster.apply(task, { type: "assign", machine: machine.name })) return;
-  cluster.setUnits(machine, machine.attempts.get(id) as Attempt, units);
-  if (!machine.jobs.has(job)) cluster.send(machine.peer, { type: "job", job }, cluster.table.description(job));
-  machine.jobs.add(job);
-  cluster.send(machine.peer, { type: "run", task: id, job, index, threads, seconds }, cluster.table.input(id));
+  cluster.setParts(machine, machine.attempts.get(id) as Attempt, parts);
+  const { user, name } = cluster.jobOf(task).row;
+  const { peer, jobs } = machine;
+  if (!jobs.has(job)) cluster.send(peer, { type: "job", job, user, name }, cluster.table.description(job));
+  jobs.add(job);
+  cluster.send(peer, { type: "run", task: id, job, index, threads, memoryMib, seconds }, cluster.table.input(id));
 }
 
 /** Starts the tasks whose reserved machines have room now. @returns The machines that others may use. */
@@ -62,9 +74,9 @@ function useReservations(cluster: Cluster): Machine[] {
     const { reservation: machine, next: task } = job;
     if (machine === undefined) continue;
     job.reservation = undefined;
-    if (task === undefined || accountObstacle(job, task) !== undefined) continue;
-    if (!machines.has(machine) || machine.threads < task.threads) continue;
-    if (unitsOf(job, task) <= freeUnitsOf(machine)) assign(cluster, task, machine, unitsOf(job, task));
+    if (task === undefined || !isWithinQuotas(job, task)) continue;
+    if (!machines.has(machine) || !suits(machine, job, task)) continue;
+    if (partsOf(job) <= roomOn(machine, task)) assign(cluster, task, machine, partsOf(job));
     else {
       job.reservation = machine;
       machines.delete(machine);
@@ -73,52 +85,57 @@ function useReservations(cluster: Cluster): Machine[] {
   return [...machines];
 }
 
-/** The jobs whose next task is within its user's quotas, and not too large for all of these machines. */
+/** The jobs whose next task is within its user's quotas, and suits one of these machines. */
 function startable(jobs: Iterable<Job>, machines: ReadonlySet<Machine>): Set<Job> {
-  const largest = machines.values().reduce((most, { threads }) => Math.max(most, threads), 0);
-  const canStart = (job: Job): boolean =>
-    job.next !== undefined && job.next.threads <= largest && accountObstacle(job, job.next) === undefined;
+  const canStart = (job: Job): boolean => {
+    const { next } = job;
+    return next !== undefined && isWithinQuotas(job, next) && machines.values().some((one) => suits(one, job, next));
+  };
   return new Set(Iterator.from(jobs).filter(canStart));
 }
 
 /** Gives each free thread to the user who has least, and among their jobs to the one that has least. */
 export function dispatch(cluster: Cluster): void {
-  const available = new Set(useReservations(cluster).filter((machine) => freeUnitsOf(machine) > 0));
+  const hasRoom = (machine: Machine): boolean => freeOn(machine, "threads") > 0 && freeOn(machine, "memoryMib") > 0;
+  const available = new Set(useReservations(cluster).filter(hasRoom));
   let waiting = startable(cluster.jobs.values(), available);
   while (waiting.size > 0 && available.size > 0) {
     const job = firstInLine(waiting);
     const task = job.next as TaskRow;
-    const machine = accountObstacle(job, task) === undefined ? roomiest(available, task) : undefined;
+    const machine = isWithinQuotas(job, task) ? roomiest(available, job, task) : undefined;
     if (machine === undefined) waiting = startable(waiting, available);
-    else if (unitsOf(job, task) <= freeUnitsOf(machine)) {
-      assign(cluster, task, machine, unitsOf(job, task));
+    else if (partsOf(job) <= roomOn(machine, task)) {
+      assign(cluster, task, machine, partsOf(job));
       job.reservation = undefined;
-      if (freeUnitsOf(machine) === 0) available.delete(machine);
+      if (!hasRoom(machine)) available.delete(machine);
       if (job.next === undefined) waiting.delete(job);
     } else {
       waiting.delete(job);
       if (job.reservation !== undefined) continue;
-      // The jobs behind this one leave the machine alone. Emptying several threads lowers their shares, and would
-      // put them in front again, so that reservation lasts until the task starts.
+      // The jobs behind this one leave the machine alone. Waiting for several of their tasks lowers their shares, and
+      // would put them in front again, so that reservation lasts until the task starts.
       available.delete(machine);
-      if (task.threads > 1) job.reservation = machine;
+      const lacksOnlyMemory = freeOn(machine, "threads") >= partsOf(job) * task.threads;
+      if (task.threads > 1 || lacksOnlyMemory) job.reservation = machine;
     }
   }
 }
 
 /** Copies slow tasks to idle machines, and withdraws the copies as soon as a job waits for a thread. */
 export function balanceCopies(cluster: Cluster): void {
-  const isContended = cluster.jobs.values().some((job) => job.next && obstacleOf(cluster, job) === undefined);
+  const waits = (job: Job): boolean =>
+    job.next !== undefined && isWithinQuotas(job, job.next) && obstacleOf(cluster, job) === undefined;
+  const isContended = cluster.jobs.values().some(waits);
   for (const task of cluster.assigned.values()) {
     const [first, copy] = task.state.machines as [string, string?];
     if (copy !== undefined && isContended) cluster.apply(task, { type: "release", machine: copy });
     if (copy !== undefined || isContended) continue;
-    const { usualMs = Number.POSITIVE_INFINITY } = cluster.jobOf(task);
+    const job = cluster.jobOf(task);
+    const { usualMs = Number.POSITIVE_INFINITY } = job;
     const { startedAt } = cluster.machine(first).attempts.get(task.id) as Attempt;
     if (cluster.now - startedAt <= SLOW.factor * usualMs + SLOW.ms) continue;
     const others = usableMachines(cluster).filter(({ name }) => name !== first);
-    const machine = roomiest(others, task);
-    const units = task.threads * UNITS_PER_THREAD;
-    if (machine !== undefined && freeUnitsOf(machine) >= units) assign(cluster, task, machine, units);
+    const machine = roomiest(others, job, task);
+    if (machine !== undefined && roomOn(machine, task) >= PARTS) assign(cluster, task, machine, PARTS);
   }
 }

@@ -21,9 +21,7 @@ interface Connection {
 }
 
 const SCHEMAS = { client: clientMessageSchema, machine: machineMessageSchema };
-const { headBytes, payloadBytes } = SCHEDULER_LIMITS;
-/** A silent peer is pinged after half of this time, and disconnected after all of it. */
-const SILENCE_MS = 10_000;
+const { headBytes, payloadBytes, silenceMs } = SCHEDULER_LIMITS;
 const POLICY_VIOLATION = 1008;
 
 /** Connects a scheduler to WebSockets. All messages that arrive in one turn of the event loop share a commit. */
@@ -117,8 +115,8 @@ export class SchedulerServer implements Disposable {
   #tick(): void {
     for (const { socket, heardAt } of this.#connections.values()) {
       const silence = steadyNow() - heardAt;
-      if (silence > SILENCE_MS) socket.terminate();
-      else if (silence > SILENCE_MS / 2) socket.ping();
+      if (silence > silenceMs) socket.terminate();
+      else if (silence > silenceMs / 2) socket.ping();
     }
     this.#enqueue();
   }

@@ -1,10 +1,11 @@
-/** The unit in which machines are shared out. A short task takes a part of a thread, so that several are sent ahead. */
-export const UNITS_PER_THREAD = 64;
+/** A task's resources are counted in this many parts. A short task takes only some, so that several are sent ahead. */
+export const PARTS = 64;
 
 const HALF_LIFE_MS = 600_000;
 
 /** How much of the lab a user or a job has now, and has had recently. */
 export class Share {
+  /** Parts of threads. */
   units = 0;
   #recent = 0;
   #updatedAt = 0;

@@ -1,4 +1,5 @@
 import type { Resources, TaskResult } from "@conun/sdk/internal/scheduler";
+import { dayOf, type Period } from "../access/periods.ts";
 import type { Database } from "./database.ts";
 import type { ResultLeaf } from "./result-tree.ts";
 import { QUEUED, type TaskState } from "./transition.ts";
@@ -28,6 +29,12 @@ export interface TaskRow extends Resources {
   readonly job: number;
   readonly index: number;
   state: TaskState;
+}
+
+/** A user's billed thread-microseconds, and the number of jobs that they have opened. */
+export interface Usage {
+  readonly micros: number;
+  readonly jobs: number;
 }
 
 type StoredTask = Omit<TaskRow, "state"> & Pick<TaskState, "status"> & Record<"machines" | "lost", string>;
@@ -63,6 +70,7 @@ export class TaskTable {
     const id = this.#database.run("INSERT INTO jobs (user, name) VALUES (?, ?)", user, name);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
     this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
+    this.addUsage(user, now, { micros: 0, jobs: 1 });
     return this.job(user, name) as JobRow;
   }
 
@@ -97,9 +105,9 @@ export class TaskTable {
     return (this.#database.get("SELECT bytes FROM descriptions WHERE job = ?", job) as Bytes).bytes;
   }
 
-  addTask(job: number, index: number, { threads, seconds }: Resources, input: Uint8Array): void {
-    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)";
-    const id = this.#database.run(sql, job, index, threads, seconds, ...columnsOf(QUEUED));
+  addTask(job: number, index: number, { threads, memoryMib, seconds }: Resources, input: Uint8Array): void {
+    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)";
+    const id = this.#database.run(sql, job, index, threads, memoryMib, seconds, ...columnsOf(QUEUED));
     this.#database.run("INSERT INTO inputs VALUES (?, ?)", id, input);
   }
 
@@ -111,6 +119,12 @@ export class TaskTable {
   firstQueued(job: number): TaskRow | undefined {
     const sql = `SELECT * ${UNFINISHED} AND status = 'queued' ORDER BY "index" LIMIT 1`;
     const stored = this.#database.get<StoredTask>(sql, job);
+    return stored && taskOf(stored);
+  }
+
+  unfinishedTask(job: number, index: number): TaskRow | undefined {
+    const sql = `SELECT * ${UNFINISHED} AND status IN ('queued', 'assigned') AND "index" = ?`;
+    const stored = this.#database.get<StoredTask>(sql, job, index);
     return stored && taskOf(stored);
   }
 
@@ -159,13 +173,15 @@ export class TaskTable {
     return this.#database.get(sql, user) as JobRow;
   }
 
-  addUsage(user: string, day: number, micros: number): void {
-    const sql = "INSERT INTO usage VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET micros = micros + excluded.micros";
-    this.#database.run(sql, user, day, micros);
+  addUsage(user: string, now: number, { micros, jobs }: Usage): void {
+    const sql = `INSERT INTO usage VALUES (?, ?, ?, ?)
+      ON CONFLICT DO UPDATE SET micros = micros + excluded.micros, jobs = jobs + excluded.jobs`;
+    this.#database.run(sql, user, dayOf(now), micros, jobs);
   }
 
-  usageSince(user: string, day: number): number {
-    const sql = "SELECT total(micros) AS micros FROM usage WHERE user = ? AND day >= ?";
-    return (this.#database.get(sql, user, day) as Pick<JobRow, "micros">).micros;
+  usageIn(user: string, { from, until }: Period): Usage {
+    const sql =
+      "SELECT total(micros) AS micros, total(jobs) AS jobs FROM usage WHERE user = ? AND day >= ? AND day < ?";
+    return this.#database.get(sql, user, from, until) as Usage;
   }
 }

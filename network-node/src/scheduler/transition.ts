@@ -7,10 +7,9 @@ export interface TaskState {
   readonly lost: readonly string[];
 }
 
-export interface TaskEvent {
-  readonly type: "assign" | "resume" | "release" | "lose" | "finish";
-  readonly machine: string;
-}
+export type TaskEvent =
+  | { readonly type: "assign" | "resume" | "release" | "lose" | "finish"; readonly machine: string }
+  | { readonly type: "withdraw" };
 
 export const QUEUED: TaskState = { status: "queued", machines: [], lost: [] };
 
@@ -24,8 +23,10 @@ const unfinished = (machines: readonly string[], lost: readonly string[]): TaskS
 });
 
 /** A task's state after an event, or undefined if the event does not apply. No other code changes a task's state. */
-export function transition(state: TaskState, { type, machine }: TaskEvent): TaskState | undefined {
+export function transition(state: TaskState, event: TaskEvent): TaskState | undefined {
   const { status, machines, lost } = state;
+  if (event.type === "withdraw") return status === "finished" ? undefined : FINISHED;
+  const { type, machine } = event;
   const without = (names: readonly string[]): string[] => names.filter((name) => name !== machine);
   const holds = machines.includes(machine);
   const mayJoin = status !== "finished" && !holds && machines.length < MAX_ATTEMPTS_AT_ONCE;

@@ -16,8 +16,8 @@ class Machine {
   /** Replaces the outcome of each task. */
   alter = (outcome) => outcome;
 
-  constructor(lab, name, threads) {
-    Object.assign(this, { lab, identity: { role: "machine", name }, threads });
+  constructor(lab, name, offer) {
+    Object.assign(this, { lab, identity: { role: "machine", name }, offer });
     this.restart();
   }
 
@@ -26,23 +26,27 @@ class Machine {
     this.running.clear();
     const run = (task, done) => {
       const input = Buffer.from(task.input).toString();
-      const job = Buffer.from(task.description).toString();
+      const job = Buffer.from(task.job.description).toString();
       const outcome = { code: 0, output: Buffer.from(outputOf(job, input)) };
-      const running = { ...task, job, endsAt: this.lab.now + Number.parseFloat(input), outcome, done };
+      const running = { ...task, job, outcome, done, startedAt: this.lab.now };
+      running.endsAt = this.lab.now + Number.parseFloat(input);
       this.running.add(running);
       this.lab.starts.push({ job, index: task.index, machine: this.identity.name, at: this.lab.now });
-      const busy = [...this.running].reduce((sum, { threads }) => sum + threads, 0);
-      if (busy > this.threads) throw new Error(`${this.identity.name} runs ${busy} threads.`);
+      for (const [resource, offered] of Object.entries(this.offer)) {
+        const used = [...this.running].reduce((sum, one) => sum + one[resource], 0);
+        if (used > offered) throw new Error(`${this.identity.name} uses ${used} ${resource}.`);
+      }
       return () => Object.assign(running, { endsAt: 0, outcome: undefined });
     };
-    this.session = new MachineSession({ threads: this.threads, run, now: () => this.lab.now });
+    this.session = new MachineSession({ offer: this.offer, run, now: () => this.lab.now });
   }
 
   work() {
     if (this.isFrozen) return;
     for (const running of [...this.running].filter(({ endsAt }) => endsAt <= this.lab.now)) {
       this.running.delete(running);
-      running.done(running.outcome && this.alter(running.outcome));
+      const micros = 1000 * (this.lab.now - running.startedAt);
+      running.done(running.outcome && this.alter({ ...running.outcome, micros }));
     }
     this.session.tick();
   }
@@ -51,6 +55,7 @@ class Machine {
 class Client {
   tasks = [];
   results = [];
+  withdrawn = new Set();
   isOffline = false;
 
   constructor(lab, user, name) {
@@ -70,23 +75,30 @@ class Client {
       fetched: this.results.length,
       onResult: (result, output) =>
         this.results.push({ ...result, output: `${Buffer.from(output)}`, at: this.lab.now }),
-      onBlocked: (obstacle) => Object.assign(this, { obstacle }),
+      onBlocked: (obstacle, detail) => Object.assign(this, { obstacle, detail }),
       onEnd: (outcome) => Object.assign(this, { outcome }),
     });
     for (const { input, resources } of this.tasks.slice(accepted)) this.session.submit(Buffer.from(input), resources);
+    for (const index of this.withdrawn) this.withdraw(index);
     if (this.ending !== undefined) this.session[this.ending]();
   }
 
-  submit(count, ms, { threads = 1, seconds = 4 * 3_600, padding = 0 } = {}) {
+  submit(count, ms, { threads = 1, memoryMib = 1, seconds = 4 * 3_600, padding = 0 } = {}) {
     for (let done = 0; done < count; done++) {
       const task = {
         input: `${ms} ms, task ${this.tasks.length}${" ".repeat(padding)}`,
-        resources: { threads, seconds },
+        resources: { threads, memoryMib, seconds },
       };
       this.tasks.push(task);
       this.session.submit(Buffer.from(task.input), task.resources);
     }
     return this;
+  }
+
+  withdraw(index) {
+    if (index >= this.tasks.length || this.results.some((result) => result.index === index)) return;
+    this.withdrawn.add(index);
+    this.session.withdraw(index);
   }
 
   /** @param how `end` or `cancel`. */
@@ -99,7 +111,7 @@ class Client {
 
 export class SimulatedLab {
   now = Date.parse("2030-05-01T12:00:00Z");
-  quota = { micros: 30_864 * HOUR_MICROS, firstDay: 0, bytes: 2 ** 30 };
+  quota = { micros: 30_864 * HOUR_MICROS, period: { from: 0, until: 2 ** 20 }, bytes: 2 ** 30 };
   machines = [];
   clients = [];
   starts = [];
@@ -112,8 +124,8 @@ export class SimulatedLab {
     this.restart();
   }
 
-  addMachine(threads) {
-    this.machines.push(new Machine(this, `pc-${this.machines.length}`, threads));
+  addMachine(threads, memoryMib = 1_024) {
+    this.machines.push(new Machine(this, `pc-${this.machines.length}`, { threads, memoryMib }));
     return this.machines.at(-1);
   }
 

@@ -1,16 +1,21 @@
 // Like index.ts, for a lab's scheduler and those who connect to it.
 
+export { SchedulerLink } from "../node/scheduler/link.ts";
 export { JobSession } from "../scheduler/job-session.ts";
-export { MachineSession } from "../scheduler/machine-session.ts";
+export { type MachineJob, MachineSession, type MachineTask, type Outcome } from "../scheduler/machine-session.ts";
 export {
   type ClientMessage,
   clientMessageSchema,
   type MachineMessage,
   machineMessageSchema,
   type Obstacle,
+  type Offer,
   type Resources,
   SCHEDULER_LIMITS,
+  SCHEDULER_PATH,
   type TaskResult,
   type ToClient,
   type ToMachine,
+  WITHDRAWN,
 } from "../scheduler/messages.ts";
+export { keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";

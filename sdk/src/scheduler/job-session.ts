@@ -19,7 +19,9 @@ export interface JobSessionOptions {
   readonly fetched?: number;
   /** Gets each result once. When it returns, the server may delete the output. */
   onResult(result: TaskResult, output: Uint8Array): void;
-  onBlocked(obstacle: Obstacle | null): void;
+  onBlocked(obstacle: Obstacle | null, detail: string | undefined): void;
+  /** Is called when the server has stored further tasks. */
+  onAccepted?(): void;
   /** Is called once, after the last result. */
   onEnd(outcome: { readonly isCancelled: boolean } | { readonly refusal: string }): void;
 }
@@ -36,6 +38,8 @@ function requireValid(message: ClientMessage, what: string, { length }: Uint8Arr
 export class JobSession {
   readonly #options: JobSessionOptions;
   readonly #unaccepted = new Map<number, [message: ClientMessage, input: Uint8Array]>();
+  /** The withdrawn tasks whose results have not arrived. */
+  readonly #withdrawn = new Set<number>();
   #submitted: number;
   /** It can exceed `#submitted`, if an earlier session ended before it had heard of all that the server stored. */
   #accepted: number;
@@ -66,6 +70,7 @@ export class JobSession {
     this.#send = send;
     send(this.#opening, this.#options.description);
     for (const [message, input] of this.#unaccepted.values()) send(message, input);
+    for (const index of this.#withdrawn) this.withdraw(index);
     if (this.#ending !== undefined) send(this.#ending);
   }
 
@@ -89,6 +94,12 @@ export class JobSession {
     return index;
   }
 
+  /** Stops a submitted task whose result has not arrived. */
+  withdraw(index: number): void {
+    this.#withdrawn.add(index);
+    this.#send?.({ type: "withdraw", job: this.#options.name, index });
+  }
+
   end(): void {
     this.#ending ??= { type: "end", job: this.#options.name, tasks: this.#submitted };
     this.#send?.(this.#ending);
@@ -105,14 +116,16 @@ export class JobSession {
     switch (message.type) {
       case "accepted":
         for (; this.#accepted < message.count; this.#accepted++) this.#unaccepted.delete(this.#accepted);
+        this.#options.onAccepted?.();
         break;
       case "result":
+        this.#withdrawn.delete(message.index);
         this.#options.onResult(message, payload);
         this.#fetched++;
         if (message.needsReply) this.#send?.({ type: "fetched", job: message.job, count: this.#fetched });
         break;
       case "blocked":
-        this.#options.onBlocked(message.obstacle);
+        this.#options.onBlocked(message.obstacle, message.detail);
         break;
       default:
         this.#isOver = true;

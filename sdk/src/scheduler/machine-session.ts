@@ -1,5 +1,6 @@
 import {
   type MachineMessage,
+  type Offer,
   OUTPUT_TOO_LARGE,
   type Resources,
   SCHEDULER_LIMITS,
@@ -7,19 +8,32 @@ import {
   type ToMachine,
 } from "./messages.ts";
 
-export interface MachineTask extends Resources {
-  readonly index: number;
+/** The tasks of a job that arrive on one connection share this object. */
+export interface MachineJob {
+  /** The server has authenticated this user. The name and the description are the user's own. */
+  readonly user: string;
+  readonly name: string;
   readonly description: Uint8Array;
+}
+
+export interface MachineTask extends Resources {
+  readonly job: MachineJob;
+  readonly index: number;
   readonly input: Uint8Array;
 }
 
-export interface Outcome {
+interface Result {
   readonly code: number;
   readonly output: Uint8Array;
+  /** The time for which the task has run. */
+  readonly micros: number;
 }
 
+/** A refusal is the reason why this machine does not run the task's job. */
+export type Outcome = Result | { readonly refusal: string };
+
 export interface MachineSessionOptions {
-  readonly threads: number;
+  readonly offer: Offer;
   /**
    * Runs a task within its time limit, and calls `done` once, when its threads are free again. Without an outcome, the
    * task returns to the scheduler.
@@ -36,38 +50,65 @@ interface Held {
   readonly task: MachineTask;
   readonly receivedAt: number;
   stop?: () => void;
-  result?: Outcome & { readonly micros: number };
+  result?: Result;
 }
 
 /** A task that was sent ahead returns after this time, because the task before it was not as short as expected. */
 const MAX_WAIT_MS = 1_000;
 
 /** The server refuses a message beyond its limits, and the machine would send it again on each connection. */
-function withinLimits({ code, output }: Outcome): Outcome {
+function withinLimits({ code, output, micros }: Result): Result {
   const most = SCHEDULER_LIMITS.payloadBytes;
-  if (output.length <= most) return { code: code >>> 0, output };
+  if (output.length <= most) return { code: code >>> 0, output, micros };
   const message = `The task's output has ${output.length} bytes, but the limit is ${most}.`;
-  return { code: OUTPUT_TOO_LARGE, output: new TextEncoder().encode(message) };
+  return { code: OUTPUT_TOO_LARGE, output: new TextEncoder().encode(message), micros };
 }
 
 /** A machine's side of the scheduler. It goes on without a connection, and keeps each result until the server has it. */
 export class MachineSession {
   readonly #options: MachineSessionOptions;
-  readonly #descriptions = new Map<number, Uint8Array>();
+  readonly #jobs = new Map<number, MachineJob>();
   readonly #held = new Map<number, Held>();
   readonly #waiting = new Set<Held>();
-  #freeThreads: number;
+  readonly #used = { threads: 0, memoryMib: 0 };
+  #offer: Offer;
   #send: Send<MachineMessage> | undefined;
 
   constructor(options: MachineSessionOptions) {
     this.#options = options;
-    this.#freeThreads = options.threads;
+    this.#offer = options.offer;
+  }
+
+  /** What the running tasks occupy. */
+  get used(): Offer {
+    return this.#used;
+  }
+
+  /** Whether it has a task, or a result that the server has not stored yet. */
+  get isBusy(): boolean {
+    return this.#held.size > 0;
+  }
+
+  /** Tasks that have started go on, also if they no longer fit. */
+  setOffer(offer: Offer): void {
+    if (offer.threads === this.#offer.threads && offer.memoryMib === this.#offer.memoryMib) return;
+    this.#offer = offer;
+    this.#send?.({ type: "offer", ...offer });
+  }
+
+  /** Stops all tasks, and returns them to the scheduler. Results stay until the server has them. */
+  releaseAll(): void {
+    for (const held of this.#held.values()) {
+      if (held.result !== undefined) continue;
+      this.#return(held, { type: "release", task: held.id });
+      held.stop?.();
+    }
   }
 
   connect(send: Send<MachineMessage>): void {
     this.#send = send;
-    this.#descriptions.clear();
-    send({ type: "hello", threads: this.#options.threads, tasks: [...this.#held.keys()] });
+    this.#jobs.clear();
+    send({ type: "hello", ...this.#offer, tasks: [...this.#held.keys()] });
     for (const held of this.#held.values()) this.#report(held);
   }
 
@@ -76,13 +117,12 @@ export class MachineSession {
   }
 
   receive(message: ToMachine, payload: Uint8Array): void {
-    if (message.type === "job") this.#descriptions.set(message.job, payload);
-    else if (message.type === "forget") this.#descriptions.delete(message.job);
+    if (message.type === "job") this.#jobs.set(message.job, { ...message, description: payload });
+    else if (message.type === "forget") this.#jobs.delete(message.job);
     else if (message.type === "drop") this.#drop(message.task);
     else {
-      const { task: id, job, index, threads, seconds } = message;
-      const description = this.#descriptions.get(job) as Uint8Array;
-      const task = { index, threads, seconds, description, input: payload };
+      const { task: id, job, index, threads, memoryMib, seconds } = message;
+      const task = { job: this.#jobs.get(job) as MachineJob, index, threads, memoryMib, seconds, input: payload };
       const held = { id, task, receivedAt: this.#options.now() };
       this.#held.set(id, held);
       this.#waiting.add(held);
@@ -93,31 +133,38 @@ export class MachineSession {
   /** Returns the tasks that have waited too long. Call it a few times a second. */
   tick(): void {
     const now = this.#options.now();
-    for (const held of this.#waiting) if (now - held.receivedAt > MAX_WAIT_MS) this.#release(held, false);
+    for (const held of this.#waiting) {
+      if (now - held.receivedAt > MAX_WAIT_MS) this.#return(held, { type: "release", task: held.id });
+    }
     this.#startTasks();
   }
 
   #startTasks(): void {
     for (const held of this.#waiting) {
-      if (held.task.threads > this.#freeThreads) return;
+      const { threads, memoryMib } = held.task;
+      const used = this.#used;
+      if (used.threads + threads > this.#offer.threads || used.memoryMib + memoryMib > this.#offer.memoryMib) return;
       this.#waiting.delete(held);
-      this.#freeThreads -= held.task.threads;
-      const startedAt = this.#options.now();
+      used.threads += threads;
+      used.memoryMib += memoryMib;
       held.stop = this.#options.run(held.task, (outcome) => {
-        this.#freeThreads += held.task.threads;
-        if (this.#held.get(held.id) === held) this.#finish(held, outcome, startedAt);
+        used.threads -= threads;
+        used.memoryMib -= memoryMib;
+        if (this.#held.get(held.id) === held) this.#finish(held, outcome);
         this.#startTasks();
       });
     }
   }
 
-  #finish(held: Held, outcome: Outcome | undefined, startedAt: number): void {
-    if (outcome === undefined) {
-      this.#release(held, true);
-      return;
+  #finish(held: Held, outcome: Outcome | undefined): void {
+    if (outcome === undefined) this.#return(held, { type: "release", task: held.id });
+    else if ("refusal" in outcome) {
+      const reason = outcome.refusal.slice(0, SCHEDULER_LIMITS.reasonLength);
+      this.#return(held, { type: "decline", task: held.id, reason });
+    } else {
+      held.result = withinLimits(outcome);
+      this.#report(held);
     }
-    held.result = { ...withinLimits(outcome), micros: Math.ceil((this.#options.now() - startedAt) * 1000) };
-    this.#report(held);
   }
 
   #report({ id, result }: Held): void {
@@ -125,10 +172,10 @@ export class MachineSession {
     this.#send?.({ type: "result", task: id, code: result.code, micros: result.micros }, result.output);
   }
 
-  #release(held: Held, hasFailed: boolean): void {
+  #return(held: Held, message: MachineMessage): void {
     this.#held.delete(held.id);
     this.#waiting.delete(held);
-    this.#send?.({ type: "release", task: held.id, hasFailed });
+    this.#send?.(message);
   }
 
   #drop(id: number): void {

@@ -1,26 +1,44 @@
 // The messages of a lab's scheduler. docs/design/scheduler.md explains their order.
 import { z } from "zod";
 
+/** The path at which a validator takes the WebSockets of clients and machines. */
+export const SCHEDULER_PATH = "/scheduler";
+
 export const SCHEDULER_LIMITS = {
   /** Of a job's description, a task's input and a task's output, each of which travels in its message. */
   payloadBytes: 64 * 1024,
   /** Of a message's JSON. The longest one is a `hello` with all the tasks that a machine can hold. */
   headBytes: 1024 * 1024,
   threads: 1024,
+  memoryMib: 2 ** 30,
   taskSeconds: 30 * 86_400,
+  reasonLength: 500,
+  /** A silent peer is pinged after half of this time, and disconnected after all of it. */
+  silenceMs: 10_000,
 } as const;
 
 /** Stands in for the exit code of a task whose output exceeds the limit. Exit codes are unsigned. */
 export const OUTPUT_TOO_LARGE = -1;
+/** Stands in for the exit code of a task that its client has withdrawn. */
+export const WITHDRAWN = -2;
 
 const count = z.int().nonnegative();
-const threads = z.int().min(1).max(SCHEDULER_LIMITS.threads);
 /** A client chooses the name of its job. Each user has names of their own. */
-const job = z.string().regex(/^[\w-]{1,64}$/);
+const job = z.string().regex(/^[\w-]{1,80}$/);
 
-const resourcesSchema = z.object({ threads, seconds: z.int().min(1).max(SCHEDULER_LIMITS.taskSeconds) });
+const offerSchema = z.object({
+  threads: count.max(SCHEDULER_LIMITS.threads),
+  memoryMib: count.max(SCHEDULER_LIMITS.memoryMib),
+});
+const resourcesSchema = z.object({
+  threads: offerSchema.shape.threads.min(1),
+  memoryMib: offerSchema.shape.memoryMib.min(1),
+  seconds: z.int().min(1).max(SCHEDULER_LIMITS.taskSeconds),
+});
 
-/** The threads that a task needs, and its time limit. */
+/** What the scheduler's tasks may use of a machine. */
+export type Offer = z.infer<typeof offerSchema>;
+/** What a task needs, and its time limit. */
 export type Resources = z.infer<typeof resourcesSchema>;
 
 export const clientMessageSchema = z.discriminatedUnion("type", [
@@ -30,6 +48,8 @@ export const clientMessageSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("submit"), job, index: count, ...resourcesSchema.shape }),
   /** The job has this many tasks, and gets no more. */
   z.object({ type: z.literal("end"), job, tasks: count }),
+  /** The task gets the result `WITHDRAWN`, unless it has one. */
+  z.object({ type: z.literal("withdraw"), job, index: count }),
   z.object({ type: z.literal("cancel"), job }),
   /** The client has this many results, and the server may delete their outputs. */
   z.object({ type: z.literal("fetched"), job, count }),
@@ -39,16 +59,19 @@ export type ClientMessage = z.infer<typeof clientMessageSchema>;
 
 export const machineMessageSchema = z.discriminatedUnion("type", [
   /** The first message of a connection, with the tasks that the machine still holds. */
-  z.object({ type: z.literal("hello"), threads, tasks: z.array(count) }),
+  z.object({ type: z.literal("hello"), ...offerSchema.shape, tasks: z.array(count) }),
+  z.object({ type: z.literal("offer"), ...offerSchema.shape }),
   /** The payload is the task's output. */
   z.object({ type: z.literal("result"), task: count, code: z.uint32().or(z.literal(OUTPUT_TOO_LARGE)), micros: count }),
-  /** The machine returns a task that has waited too long, or that it has failed to run. */
-  z.object({ type: z.literal("release"), task: count, hasFailed: z.boolean() }),
+  /** The machine returns a task that has waited too long, or because it stops. */
+  z.object({ type: z.literal("release"), task: count }),
+  /** The machine returns a task that it has failed to run, or that its owner does not allow. */
+  z.object({ type: z.literal("decline"), task: count, reason: z.string().max(SCHEDULER_LIMITS.reasonLength) }),
 ]);
 
 export type MachineMessage = z.infer<typeof machineMessageSchema>;
 
-/** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine of its size. */
+/** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine that suits it. */
 export type Obstacle = "quota" | "storage" | "machine";
 
 export interface TaskResult {
@@ -65,14 +88,15 @@ export type ToClient = { readonly job: string } & (
   | { readonly type: "accepted"; readonly count: number }
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
-  | { readonly type: "blocked"; readonly obstacle: Obstacle | null }
+  /** `detail` names a machine that has declined the job, with its reason. */
+  | { readonly type: "blocked"; readonly obstacle: Obstacle | null; readonly detail: string | undefined }
   | { readonly type: "ended"; readonly isCancelled: boolean }
   | { readonly type: "refused"; readonly message: string }
 );
 
 export type ToMachine =
   /** The payload is the job's description. It comes before the job's first task on each connection. */
-  | { readonly type: "job"; readonly job: number }
+  | { readonly type: "job"; readonly job: number; readonly user: string; readonly name: string }
   | { readonly type: "forget"; readonly job: number }
   /** The payload is the task's input. */
   | ({ readonly type: "run"; readonly task: number; readonly job: number; readonly index: number } & Resources)
