@@ -17,6 +17,7 @@ export interface StaffedLab {
 
 interface LabOptions {
   readonly isTrusted?: boolean;
+  readonly hasScheduler?: boolean;
   readonly machines?: number;
   readonly threads?: number;
   /** Each worker offers its number as the file `seconds` of the mount `machine`. */
@@ -34,9 +35,16 @@ function offerSeconds(folder: string, seconds: number): Record<string, string> {
 export async function withDesktops<T>(
   signal: AbortSignal,
   work: (staffed: StaffedLab) => Promise<T>,
-  { isTrusted = true, machines = CASE.workers, threads = CASE.threads, secondsByWorker }: LabOptions = {},
+  {
+    isTrusted = true,
+    hasScheduler = false,
+    machines = CASE.workers,
+    threads = CASE.threads,
+    secondsByWorker,
+  }: LabOptions = {},
 ): Promise<T> {
-  await using lab = await startLab(`conun network start lab --closed${isTrusted ? " --trusted" : ""}`);
+  const line = `conun network start lab --closed${isTrusted ? " --trusted" : ""}`;
+  await using lab = await startLab(line, { env: { CONUN_SCHEDULER: hasScheduler ? "1" : "0" } });
   signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
   const invitation = await lab.invite(`desktops --worker --machines ${machines}`);
   const env = { CONUN_WORK_CORES: `${threads}` };

@@ -23,7 +23,11 @@ interface User {
 /** Seconds of each run, by what was timed. */
 type Runs<Side extends string> = Record<Side, number[]>;
 
-async function withUser(signal: AbortSignal, work: (user: User) => Promise<Row[]>): Promise<Row[]> {
+export async function withUser(
+  signal: AbortSignal,
+  work: (user: User) => Promise<Row[]>,
+  hasScheduler = false,
+): Promise<Row[]> {
   const python = await nativePython(signal);
   return await withDesktops(
     signal,
@@ -32,7 +36,7 @@ async function withUser(signal: AbortSignal, work: (user: User) => Promise<Row[]
       const variables = { ...env, CONUN_COMMAND: at("bin", "conun"), PYTHONPATH: at("python", "src") };
       return await work({ python, folder, start: (script) => startScript(python, script, variables) });
     },
-    { machines: 2, threads: 1 },
+    { machines: 2, threads: 1, hasScheduler },
   );
 }
 
@@ -41,10 +45,10 @@ async function inNewProcess(user: User, path: string, step: string): Promise<str
   return await script.ask(step);
 }
 
-const cacheImage = (user: User, script: string): Promise<string> =>
+export const cacheImage = (user: User, script: string): Promise<string> =>
   inNewProcess(user, at("bench", "python", "cache_image.py"), script);
 
-async function repeat<Side extends string>(
+export async function repeat<Side extends string>(
   { log, signal }: BenchContext,
   measure: (run: number) => Promise<Record<Side, number>>,
 ): Promise<Runs<Side>> {
@@ -58,12 +62,12 @@ async function repeat<Side extends string>(
   return runs as Runs<Side>;
 }
 
-function secondsRow(name: string, times: readonly number[], ...notes: string[]): Row {
+export function secondsRow(name: string, times: readonly number[], ...notes: string[]): Row {
   const note = [`median of ${times.map((one) => one.toPrecision(3)).join(", ")} s`, ...notes].join("; ");
   return { name: `${name}_s`, value: round(median(times)), unit: "s", goal: null, note };
 }
 
-const daskRows = (name: string, goal: number, seconds: number, dask: readonly number[]): Row[] => [
+export const daskRows = (name: string, goal: number, seconds: number, dask: readonly number[]): Row[] => [
   { name: `${name}_over_dask`, value: round(seconds / median(dask)), unit: "x Dask", goal },
   secondsRow(`${name}_dask`, dask, `Dask ${DASK_VERSION}, two processes`),
 ];

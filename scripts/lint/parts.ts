@@ -25,7 +25,7 @@ const EXTENSIONS = {
   "private networks": {
     contracts: ["network", "src/deploy/network.ts", "src/deploy/takeover.ts"],
     "sdk/src": ["access", "mailbox", "members", "scheduler", "status", "rpc/members", "pools/network-pool.ts"],
-    "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts"],
+    "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts", "scheduler"],
     "sdk/src/requester": [
       "streams",
       "results/trusted-lab.ts",
@@ -34,7 +34,14 @@ const EXTENSIONS = {
       "track/leases.ts",
       "track/receive.ts",
     ],
-    "worker-node/src/services": ["leases", "streams", "directory-watch.ts", "job-users.ts", "member-watch.ts"],
+    "worker-node/src/services": [
+      "leases",
+      "scheduler",
+      "streams",
+      "directory-watch.ts",
+      "job-users.ts",
+      "member-watch.ts",
+    ],
     "storage-node/src": ["funding", "group", "mailbox"],
   },
   containers: {

@@ -78,14 +78,14 @@ export interface Lab extends AsyncDisposable {
 }
 
 /** Founds and starts a lab's network on the loopback address, without the optional index. */
-export async function startLab(line = "conun network start lab --closed"): Promise<Lab> {
+export async function startLab(line = "conun network start lab --closed", given?: Given): Promise<Lab> {
   const opened = new AsyncDisposableStack();
   const path = mkdtempSync(join(tmpdir(), "conun-lab-"));
   opened.defer(() => rmSync(path, { recursive: true, force: true }));
   const computer = (name: string): Computer => new Computer(join(path, name), opened);
   const server = computer("server");
   const port = (await membersHere(1))[0]?.port;
-  const validator = server.start(`${line} --host 127.0.0.1 --port ${port} --no-index`);
+  const validator = server.start(`${line} --host 127.0.0.1 --port ${port} --no-index`, given);
   await validator.line(START_SECONDS).catch(async (error: unknown) => {
     await opened.disposeAsync();
     throw error;

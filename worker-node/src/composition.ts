@@ -80,6 +80,7 @@ import { Pruner } from "./services/pruner.ts";
 import { Rounds } from "./services/rounds.ts";
 import { RunOwnerWatch } from "./services/run-owner-watch.ts";
 import { Sampler } from "./services/sampler.ts";
+import { SchedulerNode } from "./services/scheduler/scheduler-node.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
@@ -141,7 +142,7 @@ import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
 import { trustsAsInvited } from "./strategy/container-policy.ts";
 import type { CostBasis } from "./strategy/reckoning.ts";
-import type { Usage } from "./strategy/resources.ts";
+import { addUsage, type Usage } from "./strategy/resources.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
 export interface Ingredients
@@ -290,7 +291,7 @@ export function compose({
     isLeasable: (job) => isLeasable(job, shared),
   });
   const shares = new FairShares({ ...shared, capacity, preparer });
-  const unsealed = (): Usage => streams.usage;
+  const unsealed = (): Usage => addUsage(streams.usage, schedulerNode.usage);
   const reservations = new Reservations({
     ...shared,
     unsealed,
@@ -369,6 +370,8 @@ export function compose({
     seals,
     soundness,
   });
+  const isHeldBack = (): boolean => isStopping() || leases.isContended;
+  const schedulerNode: SchedulerNode = new SchedulerNode({ ...shared, containers, isHeldBack });
   const producer = new Producer({
     ...shared,
     announcements,
@@ -491,6 +494,7 @@ export function compose({
         windDown,
         shares,
         streams,
+        schedulerNode,
         producer,
         checkpoints,
         handOver,
@@ -535,6 +539,7 @@ export function compose({
     checkpoints,
     leases,
     streams,
+    schedulerNode,
     taskLogs,
     heartbeats,
     sweep: () => sweep(stores),

@@ -155,6 +155,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     for (const draft of drafts.all) draft.abort.abort(signal.reason);
     await loop.stop();
     stopped.streams.stop();
+    await stopped.schedulerNode.stop();
     await fleet?.hub.stop();
     await publicPort?.stop();
     await disputes.stop();
@@ -191,7 +192,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const drain = async (seconds = DRAIN_SECONDS): Promise<void> => {
     if (parts?.reporter.state === "working") {
-      const { checkpoints, duties, loop, producer, reporter, streams, windDown } = parts;
+      const { checkpoints, duties, loop, producer, reporter, schedulerNode, streams, windDown } = parts;
       reporter.state = "draining";
       const until = steadyNow() + seconds * 1000;
       const left = () => (until - steadyNow()) / 1000;
@@ -203,8 +204,8 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
         producer.drain();
         // The second half of the time is for releases and reveals.
         windDown.handBack(left() - seconds / 2, left());
-        if (producer.unfinished || streams.hasUnsealed || duties.active || duties.owesWithin(left()))
-          owedIn = loop.rounds;
+        const isComputing = producer.unfinished || streams.hasUnsealed || schedulerNode.isBusy;
+        if (isComputing || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
         loop.wake();
         await sleep(50, undefined, { signal }).catch(() => undefined);
       }

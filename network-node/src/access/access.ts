@@ -1,5 +1,5 @@
 import type { UsageReport } from "@conun/sdk/internal";
-import { fetchWithCredentials } from "@conun/sdk/internal";
+import { fetchWithCredentials, threadHoursOf, weiOfThreadMicros } from "@conun/sdk/internal";
 import { isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/members";
 import type { ACCESS_REFUSALS } from "@conun/sdk/protocol";
 import pLimit from "p-limit";
@@ -8,9 +8,10 @@ import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
+import type { Usage } from "../scheduler/table.ts";
 import { Admission } from "./admission.ts";
 import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
-import { dayOf, periodOf, startOf } from "./periods.ts";
+import { dayOf, type Period, periodOf, startOf } from "./periods.ts";
 import { type Ask, readLedger } from "./read-ledger.ts";
 import { hashOfSecret } from "./records.ts";
 import { TimeUsage } from "./time-usage.ts";
@@ -55,6 +56,8 @@ export class Access {
   readonly ask: Ask;
   readonly now: () => number;
   deployment: OwnDeployment;
+  /** Set if this validator has a scheduler, whose table holds the usage of its jobs. */
+  scheduler: { readonly isOpen: boolean; usageOf(user: string, period: Period): Usage } | undefined;
   /** False from the start until the ledger has reached the head: the network may have been closed meanwhile. */
   wasRead = false;
   readonly #options: AccessOptions;
@@ -156,22 +159,29 @@ export class Access {
     await this.uploads.save(this.now());
   }
 
+  /** The wei of a user's compute quota that a period has used. */
+  computeUsedBy(user: User, period: Period): bigint {
+    return totalOf(user, "compute", period) + weiOfThreadMicros(this.scheduler?.usageOf(user.name, period).micros ?? 0);
+  }
+
   /** @param month A time in the month to report, in place of each user's current period. */
   report(users: Iterable<User>, month?: number): UsageReport {
     const rows = Array.from(users, (user) => {
       const { name, expires, per, compute, storage, outputs = null, stake } = user;
       const period = month === undefined ? periodOf(per, this.now()) : periodOf("month", month);
       const { bytes, outputBytes } = this.uploads.totalOf(name, period);
+      const { micros = 0, jobs = 0 } = this.scheduler?.usageOf(name, period) ?? {};
+      const time = this.time.totalOf(name, period);
       return {
         ...{ name, state: stateOf(user, this.now()) },
         expires: expires === null ? null : new Date(expires * 1000).toISOString(),
         ...{ per, from: startOf(period.from), until: startOf(period.until) },
-        ...{ computeUsed: String(totalOf(user, "compute", period)), computeQuota: compute },
-        jobs: Number(totalOf(user, "jobs", period)),
+        ...{ computeUsed: String(this.computeUsedBy(user, period)), computeQuota: compute },
+        jobs: Number(totalOf(user, "jobs", period)) + jobs,
         ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
         ...(user.machines !== undefined && { machines: user.machines }),
         ...(user.isAdministrator && { isAdministrator: true as const }),
-        time: this.time.totalOf(name, period),
+        time: time && { ...time, threadHours: time.threadHours + threadHoursOf(weiOfThreadMicros(micros)) },
       };
     });
     return { closed: this.isClosed, block: this.ledger.state.next - 1, users: rows };

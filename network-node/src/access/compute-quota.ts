@@ -210,7 +210,7 @@ export class ComputeQuota {
     const { ask, ledger, now } = this.#access;
     const period = periodOf(user.per, now());
     // Read together, so that a payment is either in the total or still reserved.
-    const [block, spent] = [toQuantity(ledger.state.next - 1), totalOf(user, "compute", period)];
+    const [block, spent] = [toQuantity(ledger.state.next - 1), this.#access.computeUsedBy(user, period)];
     const open = new Map<string, bigint>();
     for (const one of pending.reservations) {
       const isMined = Number(await ask("eth_getTransactionCount", one.from, block)) > one.nonce;

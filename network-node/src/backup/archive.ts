@@ -17,6 +17,7 @@ import { UPLOADS_FILE } from "../access/uploads.ts";
 import { networkError } from "../errors.ts";
 import type { Genesis } from "../folder/genesis.ts";
 import { plainText } from "../health/status.ts";
+import { SCHEDULER_FILE } from "../scheduler/database.ts";
 import { CHAIN_FOLDERS } from "./chain-files.ts";
 import { UNCONFIRMED } from "./confirm.ts";
 import { filesIn, PLAIN_NAME } from "./files.ts";
@@ -116,7 +117,7 @@ export async function kindOf(file: string): Promise<Kind> {
 }
 
 function belongs(name: string, kind: Kind): boolean {
-  if (kind === "backup" && OWN_FILES.includes(name)) return true;
+  if (kind === "backup" && [...OWN_FILES, `data/${SCHEDULER_FILE}`].includes(name)) return true;
   const parts = name.split("/");
   const folders = kind === "backup" ? [...CHAIN_FOLDERS, STORAGE_FOLDER] : CHAIN_FOLDERS;
   const isPlain = parts.length <= MAX_DEPTH && parts.every((part) => PLAIN_NAME.test(part));

@@ -11,6 +11,8 @@ import { askOwnStatus } from "../health/survey.ts";
 import { requirePorts } from "../member/ports.ts";
 import { isSoleValidator, Roster } from "../member/roster.ts";
 import type { Running, Supervised } from "../member/supervise.ts";
+import { Database, SCHEDULER_FILE } from "../scheduler/database.ts";
+import type { SchedulerService } from "../scheduler/service.ts";
 import { type Kind, OWN_FILES, pack, requireNew } from "./archive.ts";
 import { copyChain, hasChain } from "./chain-files.ts";
 import { copyInto } from "./files.ts";
@@ -23,6 +25,10 @@ export interface SaveOptions {
   /** Called before a member that runs is paused; throws to keep that from happening. */
   readonly beforePause: (stopsNetwork: boolean) => Promise<void>;
   readonly signal: AbortSignal;
+}
+
+interface PausedParts extends Readonly<Record<"chain" | "storage", Supervised<Running>>> {
+  readonly scheduler?: Pick<SchedulerService, "copyTo"> | undefined;
 }
 
 const storageOf = ({ path }: MemberFolder): string => join(path, STORAGE_FOLDER);
@@ -94,10 +100,15 @@ async function haveCopied(folder: MemberFolder, name: string, { beforePause, sig
   if (!response.ok) throw networkError("ENGINE_FAILED", `The chain was not copied: ${await response.text()}`);
 }
 
-async function copyStopped(folder: MemberFolder, name: string): Promise<void> {
+/** @param scheduler It keeps the database locked while it runs. */
+async function copyStopped(folder: MemberFolder, name: string, scheduler?: PausedParts["scheduler"]): Promise<void> {
   await copyChain(folder.path, dataPath(folder, name));
   const storageCopy = storageCopyOf(folder, name);
-  if (existsSync(storageCopy)) await copyStorage(storageOf(folder), storageCopy);
+  if (!existsSync(storageCopy)) return;
+  await copyStorage(storageOf(folder), storageCopy);
+  const table = dataPath(folder, SCHEDULER_FILE);
+  using closed = scheduler === undefined && existsSync(table) ? new Database(table) : undefined;
+  (scheduler ?? closed)?.copyTo(dataPath(folder, name, "data", SCHEDULER_FILE));
 }
 
 /**
@@ -108,13 +119,13 @@ async function copyStopped(folder: MemberFolder, name: string): Promise<void> {
  */
 export async function copyInPause(
   folder: MemberFolder,
-  { chain, storage }: Readonly<Record<"chain" | "storage", Supervised<Running>>>,
+  { chain, storage, scheduler }: PausedParts,
   name: string,
 ): Promise<void> {
   const copy = dataPath(folder, name);
   if (!/^copy-\w+$/.test(name) || !existsSync(copy) || hasChain(copy)) {
     throw new Error("There is no such folder for a copy.");
   }
-  const copyAll = (): Promise<void> => copyStopped(folder, name);
+  const copyAll = (): Promise<void> => copyStopped(folder, name, scheduler);
   await chain.pause(existsSync(storageCopyOf(folder, name)) ? () => storage.pause(copyAll) : copyAll);
 }

@@ -2,7 +2,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/cli-kit/internal";
+import { PROTOCOL_HEADER, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { clientOf } from "@conun/sdk/internal/node";
+import { SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
@@ -19,6 +21,7 @@ import { lazyClient, ownRpcOf } from "../member/client.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import type { Upgrades } from "../member/upgrades.ts";
+import type { SchedulerService } from "../scheduler/service.ts";
 import { tlsIdentityOf } from "../tls/identity.ts";
 import { serveTls, stripPin } from "../tls/listener.ts";
 import { CODES } from "./calls.ts";
@@ -50,6 +53,9 @@ export interface GatewayOptions {
   readonly index?: (() => string | undefined) | undefined;
   /** Without it, everybody is admitted. */
   readonly access?: Access | undefined;
+  readonly scheduler?: Pick<SchedulerService, "accept" | "isOpen"> | undefined;
+  /** Signs with the validator's account. The gateway closes it when it stops. */
+  readonly signer?: ReturnType<typeof lazyClient> | undefined;
   /** Hears that the network's pool could not be updated; that is tried again. */
   readonly onPoolError?: ((error: unknown) => void) | undefined;
   /** How the member is. */
@@ -74,7 +80,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const isValidator = (): boolean => roster.seats.some(({ account }) => account === self);
   const geth = new GethCalls(ownRpcOf(folder), disk, isValidator, speedup);
   const indexScheduler = new Scheduler(LIMITS.indexQueries);
-  const signer = lazyClient(folder);
+  const { signer = lazyClient(folder), scheduler } = options;
   const relay = new Relay(folder, disk, signer.connect);
   const gate = access && new Gate(access);
   const quota = access && new ComputeQuota(access, signer.connect);
@@ -158,7 +164,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     }
     await closed;
   };
-  const server = createServer({ ...TIMES, shouldUpgradeCallback: isForHeads }, (request, response) =>
+  const server = createServer({ ...TIMES, shouldUpgradeCallback: isUpgradable }, (request, response) =>
     inTurn(request, response, () => void serve(request, response).catch(() => response.destroy())),
   );
   const tls = settings.tls ? serveTls(server, await tlsIdentityOf(folder)) : undefined;
@@ -169,15 +175,22 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     liftInvitation(request);
     socket.on("error", () => undefined); // it is closed then
     const usage = meter.open(clientOf(request, settings.proxies));
-    const isServed = usage.wait() === 0 && chain.current !== undefined;
+    const isScheduled = routeOf(request) === SCHEDULER_PATH;
+    const isServed = usage.wait() === 0 && (isScheduled ? scheduler?.isOpen : chain.current !== undefined);
     if (isServed) usage.spend(POINTS.listen);
     const caller: Standing | undefined = isServed
       ? await (gate?.judge(request, socket, "/rpc", usage) ?? {})
       : undefined;
     const refusal = caller?.refusal;
-    if (socket.destroyed || (caller && !refusal && heads.take(request, socket, head, usage))) return;
-    const status = refusal ? `401 Unauthorized\r\n${ACCESS_HEADER}: ${refusal}` : "503 Service Unavailable";
-    socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+    const end = (status: string): void =>
+      void socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+    if (socket.destroyed) return;
+    if (refusal) end(`401 Unauthorized\r\n${ACCESS_HEADER}: ${refusal}`);
+    else if (!caller || !isScheduled) {
+      if (!caller || !heads.take(request, socket, head, usage)) end("503 Service Unavailable");
+    } else if (request.headers[PROTOCOL_HEADER] !== String(PROTOCOL_VERSION)) {
+      end(`426 Upgrade Required\r\n${PROTOCOL_HEADER}: ${PROTOCOL_VERSION}`);
+    } else if (!scheduler?.accept(request, socket, head, caller)) end("403 Forbidden");
   };
   server.on("upgrade", (request, socket, head) => void subscribe(request, socket, head).catch(() => socket.destroy()));
   const serving = await listen(server, ports.web, settings.listen);
@@ -195,11 +208,12 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   };
 }
 
+const routeOf = (request: IncomingMessage): string =>
+  placeOf(request)?.pathname.replace(/^(\/tls-[\w-]+)?(\/invite\/[\w-]+)?\/?/, "/") ?? "";
+
 /** Others ask for an upgrade too, to HTTP/2, and are answered without one. */
-function isForHeads(request: IncomingMessage): boolean {
-  const path = placeOf(request)?.pathname.replace(/^(\/tls-[\w-]+)?(\/invite\/[\w-]+)?\/?/, "/");
-  return request.headers.upgrade?.toLowerCase() === "websocket" && (path === "/rpc" || path === "/");
-}
+const isUpgradable = (request: IncomingMessage): boolean =>
+  request.headers.upgrade?.toLowerCase() === "websocket" && ["/", "/rpc", SCHEDULER_PATH].includes(routeOf(request));
 
 /** Whether a browser asks for one of these web apps, or for this member's by whatever name. */
 function isKnownPage({ headers: { origin, host } }: IncomingMessage, apps: readonly string[]): boolean {

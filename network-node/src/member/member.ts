@@ -15,9 +15,10 @@ import { Health } from "../health/health.ts";
 import { serveMonitor } from "../health/monitor.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
+import { SchedulerService } from "../scheduler/service.ts";
 import { movedWarning } from "../tls/moved.ts";
 import { type Chain, startChain } from "./chain.ts";
-import { authenticate, ownGatewayOf, ownRpcOf } from "./client.ts";
+import { authenticate, lazyClient, ownGatewayOf, ownRpcOf } from "./client.ts";
 import { Duties } from "./duties.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
 import { OnNews } from "./on-news.ts";
@@ -128,7 +129,14 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
-  const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, { chain, storage }, name));
+  const signer = lazyClient(folder);
+  const hasScheduler = process.env.CONUN_SCHEDULER === "1";
+  const scheduler = hasScheduler
+    ? new SchedulerService({ folder, access, treasury: signer.connect, logger })
+    : undefined;
+  access.scheduler = started.use(scheduler);
+  const copy = (name: string): Promise<void> => copyInPause(folder, { chain, storage, scheduler }, name);
+  const monitor = await serveMonitor(folder.settings, health, copy);
   started.defer(() => monitor.stop());
   const status = () => health.status();
   const gateway = await startGateway({
@@ -137,6 +145,8 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     upgrades,
     chain,
     access,
+    scheduler,
+    signer,
     onPoolError: (error) => logger.warn(`the network's pool was not updated: ${describeError(error).message}`),
     status,
     index: () => index?.url(),

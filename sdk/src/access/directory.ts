@@ -45,6 +45,8 @@ export interface Directory {
   readonly formerMachines: readonly DirectoryMachine[];
   /** The ids of jobs, the keys of task streams, and the accounts of long runs, that the administrator has stopped. */
   readonly stopped?: readonly string[];
+  /** The URL of the validator that has answered, if it has a scheduler. The answer itself has only `hasScheduler`. */
+  readonly scheduler?: string | undefined;
 }
 
 /** Whether a network is a lab: closed, and with a pool of its own machines. Its messages speak of time, not of money. */
@@ -96,10 +98,10 @@ export async function fetchDirectory(
       hasNone ||= response.status === 404;
       refusal ??= refusalIn(response.status, (name) => response.headers.get(name));
       if (!response.ok) continue;
-      const directory = JSON.parse(text) as Directory;
+      const { hasScheduler, ...directory } = JSON.parse(text) as Directory & { readonly hasScheduler?: boolean };
       if (![directory.users, directory.machines, directory.formerMachines].every(Array.isArray)) continue;
       onAnswer?.(url);
-      return directory;
+      return hasScheduler ? { ...directory, scheduler: url } : directory;
     } catch {
       signal?.throwIfAborted();
     }

@@ -77,7 +77,13 @@ export type { RelayedPermit } from "../protocol/relay.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export type { AssignmentState, BatchState } from "../protocol/state.ts";
 export { isBatchOver } from "../protocol/state.ts";
-export { threadHoursFigure, threadHoursOf, threadHoursText } from "../protocol/thread-hours.ts";
+export {
+  threadHoursFigure,
+  threadHoursOf,
+  threadHoursText,
+  threadMicrosOf,
+  weiOfThreadMicros,
+} from "../protocol/thread-hours.ts";
 export { PROTOCOL_HEADER, PROTOCOL_HEADERS, PROTOCOL_VERSION, protocolMismatch } from "../protocol/version.ts";
 export type { GasTariff } from "../protocol/worker-costs.ts";
 export { RecentValues } from "../recent-values.ts";

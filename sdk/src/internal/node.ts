@@ -89,6 +89,7 @@ export type { FileContent } from "../node/atomic.ts";
 export type { Gpu } from "../node/containers/gpus.ts";
 export type { ContainerCheck } from "../node/containers/self-test.ts";
 export { namesDataFolder } from "../node/containers/sent-files.ts";
+export { unstartedResult } from "../node/containers/task-result.ts";
 export { acquireLock } from "../node/file-lock.ts";
 export { type CodeLine, readCode } from "../node/images/expectations/code.ts";
 export { readsFileTimes } from "../node/images/file-times.ts";

@@ -24,6 +24,7 @@ export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../
 export { JOIN_METHOD, STOP_METHOD } from "../access/methods.ts";
 export { IDS_PER_STOP, STOPPED_SECONDS, sendStopOrder, stopOrdersFor } from "../access/stop-order.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
+export { employ, raiseCap } from "../client/actions/registry/employ.ts";
 export { encodeCall } from "../client/read.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export {

@@ -1,5 +1,7 @@
 // Like index.ts. It is separate because it loads all that posts and follows jobs.
 
+export { schedulerFor } from "../node/scheduler/eligibility.ts";
+export { ScheduledJob } from "../node/scheduler/scheduled-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";
 export { linkFor } from "../requester/streams/lab.ts";
 export type { StreamParts } from "../requester/streams/types.ts";

@@ -4,6 +4,7 @@ import { referencePriceOf } from "./network-prices.ts";
 import { pricePerHour } from "./speeds.ts";
 
 const LEAST_SHOWN = 0.01;
+const MICROS_PER_HOUR = 3_600_000_000n;
 
 const weiPerHour = (): bigint => pricePerHour(referencePriceOf(undefined));
 
@@ -11,6 +12,10 @@ export const threadHoursOf = (wei: bigint): number => Number(wei) / Number(weiPe
 
 /** @param hours A decimal number. @throws ConunError `AMOUNT_INVALID` */
 export const weiOfThreadHours = (hours: string): bigint => (con(hours) * weiPerHour()) / CON;
+
+export const weiOfThreadMicros = (micros: number): bigint => (BigInt(micros) * weiPerHour()) / MICROS_PER_HOUR;
+
+export const threadMicrosOf = (wei: bigint): number => Number((wei * MICROS_PER_HOUR) / weiPerHour());
 
 /**
  * Thread-hours as a figure: two significant digits, and every digit before the point.

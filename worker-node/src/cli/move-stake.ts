@@ -1,4 +1,5 @@
 // Stake stays in the registry when a network upgrades, but its allocations name a market or a resolver.
+
 import {
   type Address,
   type AllotmentId,
@@ -12,8 +13,8 @@ import {
   sameAddress,
   setAllotment,
 } from "@conun/sdk";
+import { employ, raiseCap } from "@conun/sdk/internal/pools";
 import type { Signer } from "ethers";
-import { employ, raiseCap } from "./stake.ts";
 
 /** An operator's stake for one kind of job, on its way to the current market. */
 export interface StakeMove {

@@ -24,7 +24,8 @@ import {
   unbond,
   withdrawUnbonded,
 } from "@conun/sdk";
-import { deposit, employ, raiseCap } from "../cli/stake.ts";
+import { employ, raiseCap } from "@conun/sdk/internal/pools";
+import { deposit } from "../cli/stake.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { requireStaysOn, type StaysOnOption } from "./home-pc.ts";

@@ -1,11 +1,17 @@
 import { join } from "node:path";
 import { batchRange, describeError, type JobSpec } from "@conun/sdk";
-import type { Executable, LoadOptions, Resources } from "@conun/sdk/internal";
+import type { ContainerProgram, Executable, LoadOptions, Resources } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
 import type { ContainerCheck, Gpu } from "@conun/sdk/internal/node";
 import { explainHostFailure } from "@conun/sdk/internal/node";
 import { ContainerRuntime, findGpus, hostPlatform } from "@conun/sdk/node";
-import { decodeContainerProgram, isContainerProgram, type ProgramTraits } from "@conun/sdk/runtimes";
+import {
+  containerProgramId,
+  containerTraits,
+  decodeContainerProgram,
+  isContainerProgram,
+  type ProgramTraits,
+} from "@conun/sdk/runtimes";
 import { HostFailure } from "@conun/vm";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
@@ -16,8 +22,15 @@ import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
 import type { ContainerStatus } from "../services/status/extension-status.ts";
 import { backgroundThreadsOf } from "../strategy/background-checks.ts";
-import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
-import type { Policy } from "../strategy/policy.ts";
+import {
+  allowsContainers,
+  type ContainerMachine,
+  judgeContainerJob,
+  judgeContainerNeeds,
+  judgeContainerProgram,
+  judgeScheduledUser,
+} from "../strategy/container-policy.ts";
+import { judgeLimits, judgeLists, type Policy, policyForTimed } from "../strategy/policy.ts";
 import { type Refusal, refuse } from "../strategy/refusal.ts";
 import type { Capacity } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
@@ -75,6 +88,13 @@ export async function openContainers(
     const { message, hint } = describeError(error);
     return { ok: false, cause: message, fix: hint };
   }
+}
+
+interface ScheduledWork extends Pick<JobSpec, "limits"> {
+  /** Those of the job's user. */
+  readonly accounts: readonly string[];
+  readonly program: Uint8Array;
+  readonly threads: number;
 }
 
 interface ContainersParts {
@@ -204,25 +224,52 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     const refusal = this.#judge(spec);
     if (refusal !== undefined) return refusal;
     await this.#test();
-    const { status } = this;
-    if (status?.state === "ready") {
-      const machine = {
-        ...this.capacity,
-        platform: status.platform,
-        nvidia: status.nvidia,
-        inputs: this.#runtime?.maxInputBytes,
-        hasRunOutOfDisk: this.#runtime?.hasRunOutOfDisk,
-        freeBytes: this.#runtime?.availableBytes(),
-      };
-      const decoded = decodeContainerProgram(program);
-      return judgeContainerProgram(spec, decoded, machine, this.parts) ?? this.#mounts?.refusalOf(decoded.mounts);
-    }
-    return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");
+    return this.#judgeProgram(program, (decoded, machine) => judgeContainerProgram(spec, decoded, machine, this.parts));
+  }
+
+  /** As {@link refusalOf}, for a task of the lab's scheduler. */
+  refusalOfScheduled({ accounts, program, threads, limits }: ScheduledWork): Refusal | undefined {
+    const { config, directory, policy } = this.parts;
+    const judge = (decoded: ContainerProgram, machine: ContainerMachine): Refusal | undefined => {
+      const { resources } = containerTraits(decoded);
+      // The scheduler counts and bills only the threads that the user has named.
+      if (resources.threads !== threads || resources.gpus > 0)
+        return refuse("resources-lacking", "they were not reserved");
+      return (
+        judgeLists(accounts, containerProgramId(program), policy) ??
+        judgeContainerNeeds({ limits }, decoded, machine, config) ??
+        judgeLimits(limits, policyForTimed(policy, resources))
+      );
+    };
+    return judgeScheduledUser(accounts, config, directory().current) ?? this.#judgeProgram(program, judge);
   }
 
   async load(program: Uint8Array, options: LoadOptions): Promise<Executable> {
     if (this.#runtime === undefined) throw workerError("HOST_FAILURE", "Containers are not available.");
     return this.#runtime.load(program, options);
+  }
+
+  #judgeProgram(
+    program: Uint8Array,
+    judge: (decoded: ContainerProgram, machine: ContainerMachine) => Refusal | undefined,
+  ): Refusal | undefined {
+    const { status } = this;
+    if (status?.state !== "ready") {
+      return refuse(
+        "containers-unavailable",
+        this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping",
+      );
+    }
+    const machine = {
+      ...this.capacity,
+      platform: status.platform,
+      nvidia: status.nvidia,
+      inputs: this.#runtime?.maxInputBytes,
+      hasRunOutOfDisk: this.#runtime?.hasRunOutOfDisk,
+      freeBytes: this.#runtime?.availableBytes(),
+    };
+    const decoded = decodeContainerProgram(program);
+    return judge(decoded, machine) ?? this.#mounts?.refusalOf(decoded.mounts);
   }
 
   #roomForInputs(runtime: ContainerRuntime): number {

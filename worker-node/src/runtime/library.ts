@@ -53,6 +53,12 @@ interface MaterialOptions extends Pick<WorkerLoadOptions, "onImageMissing"> {
   readonly owner?: Address | undefined;
 }
 
+interface ProgramSource extends Pick<WorkerLoadOptions, "onImageMissing" | "requester" | "storesFiles"> {
+  /** Its id, for the log. */
+  readonly job: string;
+  readonly providers: readonly string[];
+}
+
 /** A runtime as the worker uses it. */
 export interface WorkerRuntime extends Runtime {
   /** Why this worker does not run a job of this runtime. It is asked before anything else is downloaded. */
@@ -220,20 +226,32 @@ export class JobLibrary {
     signal: AbortSignal,
     onImageMissing: MaterialOptions["onImageMissing"],
   ): Promise<Executable> {
-    const { log, runtimes = [], sharing, storages } = this.#parts;
-    const runtime: WorkerRuntime = runtimes.find((one) => one.accepts(program)) ?? this.#wasm;
+    const runtime: WorkerRuntime = this.#parts.runtimes?.find((one) => one.accepts(program)) ?? this.#wasm;
     const refusal = await runtime.refusalOf?.(job.spec, program);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
-    const onLongPin = (words: string) => log?.info({ job: job.id }, words);
-    const onImage: WorkerLoadOptions["onImage"] = (stage, bytes) => {
-      const message = stage === "loading" ? "downloading and loading the container image" : "container image is loaded";
-      log?.info({ job: job.id, size: `${Math.ceil(bytes / 2 ** 20)} MiB` }, message);
-    };
-    const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
     const { storesFiles } = manifest.outputs;
+    const source = { job: job.id, requester: job.spec.requester, providers, storesFiles, onImageMissing };
+    return await this.load(runtime, program, source, signal);
+  }
+
+  /** Loads a program that its runtime has accepted. An image comes from other workers too. */
+  async load(
+    runtime: Pick<Runtime, "load">,
+    program: Uint8Array,
+    { job, ...source }: ProgramSource,
+    signal: AbortSignal,
+  ): Promise<Executable> {
+    const { log, sharing, storages } = this.#parts;
+    const { providers } = source;
+    const onLongPin = (words: string) => log?.info({ job }, words);
+    const onImage: WorkerLoadOptions["onImage"] = (stage, bytes) => {
+      const message = stage === "loading" ? "downloading and loading the container image" : "container image is loaded";
+      log?.info({ job, size: `${Math.ceil(bytes / 2 ** 20)} MiB` }, message);
+    };
+    const options: WorkerLoadOptions = { ...source, storage: storages.reader(providers), signal, onLongPin, onImage };
     const load = (getImageBlock?: WorkerLoadOptions["getImageBlock"]): Promise<Executable> =>
-      runtime.load(program, { ...options, requester: job.spec.requester, storesFiles, getImageBlock, onImageMissing });
+      runtime.load(program, { ...options, getImageBlock });
     if (sharing === undefined || !isContainerProgram(program)) return await load();
     const layers = decodeContainerProgram(program).layers.map(({ stored }) => stored);
     return await sharing.loadImage(layers, providers, signal, load);

@@ -40,17 +40,38 @@ export function judgeContainerJob(
   return refuse("containers-off", `pool ${pool}, requester ${spec.requester}`);
 }
 
-/** Whether this machine has what a container task asks for; undefined if so. */
-export function judgeContainerProgram(
+/** The same for a job of the lab's scheduler, which has admitted its user. @param accounts Those of that user. */
+export function judgeScheduledUser(
+  accounts: readonly string[],
+  { containers }: Pick<Config, "containers">,
+  directory: Directory | undefined,
+): Refusal | undefined {
+  const isListed = accounts.some((account) => containers.requesters.includes(account));
+  if (containers.invited || (isListed && containers.pools.includes(directory?.pool?.id ?? 0))) return undefined;
+  return refuse("containers-off", "this machine's owner does not allow this user's containers");
+}
+
+export interface ContainerMachine extends Capacity, Pick<ContainerCapacity, "platform" | "nvidia"> {
+  readonly inputs?: number | undefined;
+  readonly freeBytes?: number | undefined;
+  readonly hasRunOutOfDisk?: boolean | undefined;
+}
+
+/** Whether this machine has what a container task asks for, and accepts its job's terms; undefined if so. */
+export const judgeContainerProgram = (
   spec: JobSpec,
   program: ContainerProgram,
-  machine: Capacity &
-    Pick<ContainerCapacity, "platform" | "nvidia"> & {
-      readonly inputs?: number | undefined;
-      readonly freeBytes?: number | undefined;
-      readonly hasRunOutOfDisk?: boolean | undefined;
-    },
-  { config: { containers }, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
+  machine: ContainerMachine,
+  { config, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
+): Refusal | undefined =>
+  judgeContainerNeeds(spec, program, machine, config) ??
+  judgeSpec(spec, policyForTimed(policy, containerTraits(program).resources));
+
+export function judgeContainerNeeds(
+  spec: Pick<JobSpec, "limits">,
+  program: ContainerProgram,
+  machine: ContainerMachine,
+  { containers }: Pick<Config, "containers">,
 ): Refusal | undefined {
   const { platform, threads, diskBytes, inputBytes, gpus, gpuMemoryBytes } = program;
   const seconds = Number(spec.limits.steps) / CONTAINER_STEPS_PER_SECOND;
@@ -78,7 +99,7 @@ export function judgeContainerProgram(
     const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;
     return refuse("task-too-long", detail);
   }
-  return judgeSpec(spec, policyForTimed(policy, resources));
+  return undefined;
 }
 
 const gib = (bytes: number): string => `${Number((bytes / GIB).toFixed(1))} GiB`;

@@ -123,7 +123,8 @@ export function judgeJob(
 
 /** What of a specification is against the policy, whatever time it is and whatever is paid; undefined if nothing. */
 export function judgeSpec(spec: JobSpec, policy: Policy, known: JobAnnotations = {}): Refusal | undefined {
-  return judgeTerms(spec, policy, known) ?? judgeSizes(spec, policy);
+  const limits = { ...spec.limits, outputBytes: taskLimitsOf(spec).outputBytes };
+  return judgeTerms(spec, policy, known) ?? judgeLimits(limits, policy) ?? judgeBond(spec, policy);
 }
 
 /** Whether a job is open to an owner, and on terms that it accepts, whatever its program and its price are. */
@@ -133,7 +134,8 @@ export const mayTake = (job: JobView, owner: string, policy: Policy): boolean =>
 function judgeTerms(spec: JobSpec, policy: Policy, known: JobAnnotations): Refusal | undefined {
   if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
   const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy, known);
-  return judged ?? judgeLists(spec, policy, known);
+  const accounts = known.runOwner ? [known.runOwner, spec.requester] : [spec.requester];
+  return judged ?? judgeLists(accounts, spec.programId, policy);
 }
 
 function judgeVotes(spec: JobSpec, policy: Policy, { newManager }: JobAnnotations): Refusal | undefined {
@@ -180,29 +182,33 @@ export function judgeSample(
   return judgePrice(spec, policy, { ...sample, stepPrice, providerFee });
 }
 
-function judgeLists(spec: JobSpec, policy: Policy, { runOwner }: JobAnnotations): Refusal | undefined {
-  const isRequester = (account: string): boolean => account === spec.requester.toLowerCase() || account === runOwner;
-  const program = spec.programId.toLowerCase();
-  if (policy.refuseRequesters.some(isRequester)) return refuse("requester-refused", runOwner ?? spec.requester);
-  if (policy.refusePrograms.includes(program)) return refuse("program-refused", spec.programId);
+/** @param accounts Those of the job's requester. */
+export function judgeLists(accounts: readonly string[], programId: string, policy: Policy): Refusal | undefined {
+  const isRequester = (listed: string): boolean => accounts.some((account) => account.toLowerCase() === listed);
+  const program = programId.toLowerCase();
+  if (policy.refuseRequesters.some(isRequester)) return refuse("requester-refused", accounts[0] ?? "");
+  if (policy.refusePrograms.includes(program)) return refuse("program-refused", programId);
   if (policy.acceptRequesters.length > 0 && !policy.acceptRequesters.some(isRequester)) {
-    return refuse("requester-not-accepted", spec.requester);
+    return refuse("requester-not-accepted", accounts.at(-1) ?? "");
   }
   if (policy.acceptPrograms.length > 0 && !policy.acceptPrograms.includes(program)) {
-    return refuse("program-not-accepted", spec.programId);
+    return refuse("program-not-accepted", programId);
   }
   return undefined;
 }
 
-function judgeSizes(spec: JobSpec, policy: Policy): Refusal | undefined {
-  const memory = spec.limits.pages * BigInt(WASM_PAGE_BYTES);
+export function judgeLimits({ pages, outputBytes }: JobSpec["limits"], policy: Policy): Refusal | undefined {
+  const memory = pages * BigInt(WASM_PAGE_BYTES);
   if (memory > BigInt(policy.maxMemoryBytes)) {
     return refuse("memory-too-large", `${mib(memory)} MiB of ${mib(BigInt(policy.maxMemoryBytes))} MiB`);
   }
-  const { outputBytes } = taskLimitsOf(spec);
   if (outputBytes > BigInt(policy.maxOutputBytes)) {
     return refuse("output-too-large", `${mib(outputBytes)} MiB a task of ${mib(BigInt(policy.maxOutputBytes))} MiB`);
   }
+  return undefined;
+}
+
+function judgeBond(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (policy.maxBondPerBatch !== undefined && spec.bond > policy.maxBondPerBatch) {
     return refuse("bond-too-high", `${formatCon(spec.bond)} CON of ${formatCon(policy.maxBondPerBatch)} CON`);
   }

@@ -1,14 +1,13 @@
 /** `conun job map --append`: in a trusted lab, a streamed map takes further tasks on its standard input. */
 
-import { describeError, type Job, type LoadedProgram, type RunSummary } from "@conun/sdk";
-import { requireNoSecretInput } from "@conun/sdk/internal/node";
+import type { Job, LoadedProgram, RunSummary } from "@conun/sdk";
 import { assuranceOfAll } from "@conun/sdk/internal/status";
 import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
-import * as z from "zod/mini";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
+import { readRequests, tellFailure } from "./append-requests.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { agreeOnBudget } from "./plan/budget.ts";
 import { warnOnce } from "./plan/warnings.ts";
@@ -25,11 +24,9 @@ type Link = NonNullable<JobOptions["inStream"]>;
 
 export type AppendOptions = JobOptions & WaitingOptions & { readonly append?: string };
 
-const requestSchema = z.union([
-  z.strictObject({ stdinBase64: z.base64() }),
-  z.strictObject({ cancel: z.int() }),
-  z.strictObject({ end: z.literal(true) }),
-]);
+/** Whether the options apply to the run of one job on the market. */
+export const isForOneJob = ({ check, timeout, final, prepaid }: AppendOptions): boolean =>
+  check !== undefined || timeout !== undefined || final === true || prepaid === true;
 
 /** Undefined unless the command takes further tasks. Options that apply to one job's run keep their meaning that way. */
 export async function appendingLink(
@@ -38,10 +35,10 @@ export async function appendingLink(
   program: LoadedProgram,
   options: AppendOptions,
 ): Promise<Link | undefined> {
-  const { append, check, timeout, final, prepaid } = options;
+  const { append } = options;
   if (append === undefined) return undefined;
   if (!/^[0-9a-f]{20}$/.test(append)) throw cliError("USAGE", "--append takes 20 hexadecimal digits in lower case.");
-  if (check !== undefined || timeout !== undefined || final || prepaid) return undefined;
+  if (isForOneJob(options)) return undefined;
   const link = await linkFor(client, program, { ...estimateOptions(options), signal }, append);
   return link.channel === undefined ? undefined : link;
 }
@@ -85,31 +82,10 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
     },
     onPosted: (job) => void (job !== first && tell(context, { event: "sealed", jobId: job.id })),
     onResult: (result) => tellResult({ ...context, signal }, result, parts.saveIn),
-    onFailed: (index, cause) => {
-      const { code, message, hint } = describeError(cause);
-      if (!signal.aborted) void tell(context, { event: "failed", index, error: { ok: false, code, message, hint } });
-    },
+    onFailed: (index, cause) => signal.aborted || tellFailure(context, index, cause),
   });
   engine.adopt(first);
-  const add = (stdin: Uint8Array): void => {
-    try {
-      requireNoSecretInput(stdin, options, () => "The call");
-    } catch (error) {
-      engine.refuse(error);
-      return;
-    }
-    engine.add({ stdin, args: [program.name] });
-  };
-  reader.readLines((line) => {
-    try {
-      const request = requestSchema.parse(JSON.parse(line));
-      if ("end" in request) engine.end();
-      else if ("cancel" in request) engine.withdraw(request.cancel);
-      else add(new Uint8Array(Buffer.from(request.stdinBase64, "base64")));
-    } catch (cause) {
-      invalid.abort(cliError("USAGE", "A line on standard input is not a request of --append.", { cause }));
-    }
-  });
+  readRequests({ reader, target: engine, name: program.name, invalid }, options);
   await parts.announce().catch((error: unknown) => invalid.abort(error));
   announced.resolve();
   await engine.done.catch(() => undefined);

@@ -31,6 +31,7 @@ import { finalityOf } from "./results/finality.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
+import { runScheduled, schedulerOf } from "./scheduled.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
@@ -73,11 +74,16 @@ export async function streamCommand(given: Context, program: string, options: St
       await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
+    const names = await readNames(conun.client, context.signal);
+    const validator = schedulerOf(context, names, staged, options);
+    if (validator !== undefined) {
+      isComplete = await runScheduled(given, { conun, names, validator, program: staged, inputs, reader }, options);
+      return;
+    }
     const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {
       if (options.review !== true) return;
       const written = tried.flatMap((one) => [...splitOutput(one.output).files.keys()].map((name) => [one.task, name]));
-      const { directory } = written.length > 0 ? await readNames(conun.client, context.signal) : {};
-      const unsaved = savingFolder(options, spec, directory?.trusted === true) === undefined ? written : [];
+      const unsaved = savingFolder(options, spec, names.directory?.trusted === true) === undefined ? written : [];
       const results = tried.map((one) => ({
         ...resultFields(one.task, { ...one, trap: trapOf(one) }),
         stdoutBase64: base64Of(splitOutput(one.output).stdout),
@@ -109,7 +115,6 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
-    const names = await readNames(job.client, undefined);
     const guarantee = guaranteeText(
       guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }),
       job.spec,

@@ -226,7 +226,7 @@ class Delivery {
 }
 
 /** The result of a task that cannot be started on any machine. Shells use the same exit code. */
-export function unstartedResult(why: string, { limits, onLog }: Execution): Executed {
+export function unstartedResult(why: string, { limits, onLog }: Pick<Execution, "limits" | "onLog">): Executed {
   const log = Buffer.from(`${ERROR_PREFIX}${why}\n`);
   onLog?.(log);
   return {

@@ -38,7 +38,7 @@ export interface OutputsJob {
   readonly storage?: Storage | undefined;
   /** Unix time in seconds until which the files are kept. */
   readonly until: number;
-  /** The slot that the client's account holds. Without it, the client is the requester. */
+  /** The slot that the client's account holds, if the job is on the market. */
   readonly claim?: Claim | undefined;
 }
 
@@ -94,7 +94,7 @@ export async function uploadOutputs(
   const files = local.map(({ file }) => file);
   const writer = await writerOf(client, job);
   const storage = job.storage ?? storageOf(job);
-  const options = { signal, onProgress: asIncrements(onBytes), outputs: job.claim !== undefined };
+  const options = { signal, onProgress: asIncrements(onBytes), outputs: job.requester !== undefined };
   const send = async (service: FileService): Promise<void> => {
     await sendMissing(service, [], writer, local, options);
     await service.hold(writer, objectsOf(files), job.until);

@@ -4,7 +4,7 @@ import { requireCurrentMarket } from "../../client/outdated.ts";
 import { networkPoolOf } from "../../extensions/client.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
-import type { EstimateOptions } from "../options.ts";
+import type { EstimateOptions, LimitOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
 import { requireComparison } from "../verify/comparison.ts";
@@ -21,6 +21,16 @@ import { DEFAULT_VOTERS, requireVoters } from "./voters.ts";
 const NATIVE_MEMORY_BYTES = 2 * 2 ** 30;
 /** On a network with its own pool, jobs queue behind other users' and wait for desktops that are in use or off. */
 const LAB_MATCH_SECONDS = 7 * 86_400;
+
+/** A job's limits, with the defaults that its program has in a pool. */
+export function limitsInPool(
+  { limits }: EstimateOptions,
+  { isDeterministic, platform }: ProgramTraits,
+): LimitOptions & { readonly storesFiles: boolean } {
+  const memoryBytes = limits?.memoryBytes ?? (platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
+  const storesFiles = !isDeterministic && (limits?.storesFiles ?? limits?.outputBytes === undefined);
+  return { ...limits, memoryBytes, storesFiles };
+}
 
 /**
  * Checks a job's options, and completes them with what its program, its privacy and its pool imply.
@@ -51,14 +61,12 @@ export async function resolveOptions(
     return { options: common, chain };
   }
   const { id: pool } = await intendedPool(client, reference, signal);
-  const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
-  const storesFiles = container && (given.limits?.storesFiles ?? given.limits?.outputBytes === undefined);
   const options = {
     ...common,
     ...(trust && { ...trust, bond: given.bond ?? leastBond(chain) }),
     pool,
     exclude: given.exclude?.map((owner) => address(owner, "exclude")),
-    limits: { ...given.limits, memoryBytes, storesFiles },
+    limits: limitsInPool(given, traits),
   };
   const needs = {
     pool,

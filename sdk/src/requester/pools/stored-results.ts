@@ -26,19 +26,19 @@ import type { CheckOptions } from "../verify/options.ts";
 
 const READ_AT_ONCE = 8;
 
-const withOutput = (result: TaskResult, output: Uint8Array): TaskResult => ({
+const withOutput = <Result>(result: Result, output: Uint8Array): Result => ({
   ...result,
   output,
   text: () => new TextDecoder().decode(output),
 });
 
 /** Adds the stored output and the checkpoint that a worker has listed. Nothing is downloaded. */
-export function withStoredFiles(
-  result: TaskResult,
+export function withStoredFiles<Result extends Pick<TaskResult, "stored">>(
+  result: Result,
   lists: Pick<Attachments, "output" | "checkpoint">,
   { diskBytes = DEFAULT_DISK_BYTES }: ProgramTraits,
   source: FileSource,
-): TaskResult {
+): Result {
   const open = (text: string | undefined): (StoredFolder & { readonly stdout?: StoredFile }) | undefined => {
     const list = text === undefined ? undefined : decodeFileList(text, isOutputPath);
     if (list === undefined || totalSize(filesOf(list)) > diskBytes) return undefined;
@@ -52,8 +52,10 @@ export function withStoredFiles(
   };
   const [output, checkpoint] = [open(lists.output), open(lists.checkpoint)];
   const stored = output?.stdout && { ...output, stdout: output.stdout };
-  if ((lists.output !== undefined && !stored) || (lists.checkpoint !== undefined && !checkpoint))
-    return undelivered(withOutput(result, new Uint8Array(0)), "Its worker published an invalid list of output files.");
+  if ((lists.output !== undefined && !stored) || (lists.checkpoint !== undefined && !checkpoint)) {
+    const reason = "Its worker published an invalid list of output files.";
+    return undelivered(withOutput(result, new Uint8Array(0)), reason) as Result;
+  }
   return { ...result, ...(stored && { stored }), ...(checkpoint && { checkpoint }) };
 }
 

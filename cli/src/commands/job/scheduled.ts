@@ -1,0 +1,73 @@
+/** `conun job map --stream` in a lab with a scheduler: docs/design/scheduler.md. */
+
+import type { LoadedProgram } from "@conun/sdk";
+import { weiOfThreadMicros } from "@conun/sdk/internal";
+import type { Names } from "@conun/sdk/internal/status";
+import { ScheduledJob, schedulerFor } from "@conun/sdk/internal/streams";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../globals.ts";
+import { type AppendOptions, isForOneJob } from "./append.ts";
+import { readRequests, tellFailure } from "./append-requests.ts";
+import type { MapInputs } from "./inputs/inputs.ts";
+import { estimateOptions } from "./options.ts";
+import { warnOnce } from "./plan/warnings.ts";
+import { tell, tellResult, usageFields } from "./stream-events.ts";
+import type { SaveOptions } from "./stream-files.ts";
+import type { Reader } from "./stream-reader.ts";
+
+type Options = AppendOptions & SaveOptions;
+
+interface Scheduling {
+  readonly conun: Conun;
+  readonly names: Names;
+  readonly validator: string;
+  readonly program: LoadedProgram;
+  readonly inputs: Pick<MapInputs, "count" | "read">;
+  readonly reader: Reader;
+}
+
+/** The validator whose scheduler runs the command's job. Undefined if the job goes to the market. */
+export function schedulerOf(
+  { dryRun }: Context,
+  { directory }: Names,
+  { traits }: LoadedProgram,
+  options: Options,
+): string | undefined {
+  const needsMarket = dryRun || isForOneJob(options) || options.compare !== undefined;
+  return needsMarket ? undefined : schedulerFor(directory, traits, estimateOptions(options));
+}
+
+/** Runs the inputs and all appended tasks as one job. @returns False if the reader has cancelled it. */
+export async function runScheduled(given: Context, parts: Scheduling, options: Options): Promise<boolean> {
+  const { conun, names, validator, program, inputs, reader } = parts;
+  const invalid = new AbortController();
+  const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone, invalid.signal]) };
+  const { allowSecret, append, saveFiles } = options;
+  const job = new ScheduledJob({
+    ...{ validator, program, client: conun.client },
+    options: { ...estimateOptions(options), allowSecret, onWarning: warnOnce(context), signal: context.signal },
+    onResult: (result) => tellResult(context, result, saveFiles),
+  });
+  const pool = names.directory?.pool?.id ?? 0;
+  const appends = append !== undefined || undefined;
+  const guarantee = `trust in pool ${names.pool(pool)}; public`;
+  const posted = { event: "posted", jobId: job.id, guarantee, pool, trusted: true, appends };
+  try {
+    // The reader needs this event before the first result.
+    await tell(context, posted);
+    job.addAll(inputs.read(), inputs.count);
+    if (appends) {
+      const refuse = (error: unknown): void => tellFailure(context, job.skip(), error);
+      const target = { add: job.add.bind(job), withdraw: job.withdraw.bind(job), end: job.end.bind(job), refuse };
+      readRequests({ reader, target, name: program.name, invalid }, options);
+    } else job.end();
+    await job.done;
+  } catch (error) {
+    if (!reader.gone.aborted) throw error;
+  }
+  const spent = weiOfThreadMicros(job.micros);
+  await tell(context, { event: "cost", spent, most: spent });
+  if (reader.gone.aborted) return false;
+  await tell(context, { event: "done", evidence: "unchecked; 0 results checked", ...usageFields(context, spent) });
+  return true;
+}

@@ -1,0 +1,148 @@
+import type { IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Client, describeError } from "@conun/sdk";
+import { threadMicrosOf, weiOfThreadMicros } from "@conun/sdk/internal";
+import type { Access, Standing } from "../access/access.ts";
+import { stateOf, totalOf } from "../access/ledger.ts";
+import { type Period, periodOf } from "../access/periods.ts";
+import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import type { Logger } from "../log.ts";
+import { SchedulerAccounts } from "./accounts.ts";
+import type { Peer, Quota } from "./cluster.ts";
+import { Database, SCHEDULER_FILE } from "./database.ts";
+import { JOBS_AT_ONCE, StatementLedger } from "./ledger.ts";
+import { SchedulerServer } from "./server.ts";
+import { STATEMENT_MICROS, Statements } from "./statements.ts";
+import { TaskTable, type Usage } from "./table.ts";
+
+export interface SchedulerServiceOptions {
+  readonly folder: MemberFolder;
+  readonly access: Access;
+  /** Signs with the validator's account. */
+  readonly treasury: () => Promise<Client>;
+  readonly logger: Logger;
+}
+
+const PASS_MS = 2_000;
+/** A market job's escrow is two statements and their fees. */
+const POSTING_FUNDS = BigInt(JOBS_AT_ONCE) * weiOfThreadMicros(3 * STATEMENT_MICROS);
+
+/** The scheduler as a part of a validator: it admits the lab's users and machines, and pays for their jobs. */
+export class SchedulerService implements AsyncDisposable {
+  readonly #options: SchedulerServiceOptions;
+  readonly #database: Database;
+  readonly #stopping = new AbortController();
+  readonly #paying: Promise<void>;
+  #server: SchedulerServer | undefined;
+  #lastWarning = "";
+
+  constructor(options: SchedulerServiceOptions) {
+    this.#options = options;
+    this.#database = new Database(dataPath(options.folder, SCHEDULER_FILE));
+    this.#paying = this.#keepPaying();
+  }
+
+  /** Whether it takes connections. Nothing checks its results, so it serves only a trusted lab. */
+  get isOpen(): boolean {
+    const { wasRead, ledger } = this.#options.access;
+    const { closed, isTrusted, pool } = ledger.state;
+    return wasRead && closed && isTrusted && pool !== undefined;
+  }
+
+  /** Takes over an upgrade request. @returns False if its sender is neither a user nor one of the lab's machines. */
+  accept(request: IncomingMessage, stream: Duplex, head: Buffer, standing: Standing): boolean {
+    const peer = peerOf(standing);
+    if (peer === undefined || !this.isOpen) return false;
+    this.#server ??= new SchedulerServer({
+      database: this.#database,
+      quotaOf: (user) => this.#quotaOf(user),
+      onError: (error) => this.#warn("the scheduler could not save its table", error),
+    });
+    this.#server.accept(request, stream, head, peer);
+    return true;
+  }
+
+  usageOf(user: string, period: Period): Usage {
+    return new TaskTable(this.#database).usageIn(user, period);
+  }
+
+  copyTo(path: string): void {
+    this.#database.copyTo(path);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#stopping.abort();
+    this.#closeServer();
+    await this.#paying;
+    this.#database[Symbol.dispose]();
+  }
+
+  #closeServer(): void {
+    this.#server?.[Symbol.dispose]();
+    this.#server = undefined;
+  }
+
+  #quotaOf(name: string): Quota {
+    const { ledger, now } = this.#options.access;
+    const user = ledger.state.users.get(name);
+    const period = periodOf(user?.per ?? "month", now());
+    if (user === undefined || stateOf(user, now()) !== "active")
+      return { micros: 0, period, bytes: 0, isRevoked: true };
+    const left = user.compute === null ? undefined : BigInt(user.compute) - totalOf(user, "compute", period);
+    const micros = left === undefined ? Number.POSITIVE_INFINITY : threadMicrosOf(left);
+    return { micros, period, bytes: user.storage ?? Number.POSITIVE_INFINITY };
+  }
+
+  async #keepPaying(): Promise<void> {
+    const { access } = this.#options;
+    const { signal } = this.#stopping;
+    const statements = new Statements(this.#database);
+    await using stack = new AsyncDisposableStack();
+    let pass: (() => Promise<unknown>) | undefined;
+    while (!signal.aborted) {
+      try {
+        if (!this.isOpen) this.#closeServer();
+        if (access.wasRead && statements.unsettledIds().length > 0) {
+          pass ??= await this.#openLedger(stack);
+          await pass();
+        }
+      } catch (error) {
+        if (!signal.aborted) this.#warn("the scheduler's jobs could not be paid", error);
+      }
+      await sleep(PASS_MS, undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  /** @param owner Gets what has to be closed. @returns A function that makes one pass. */
+  async #openLedger(owner: AsyncDisposableStack): Promise<() => Promise<unknown>> {
+    const { folder, access, treasury } = this.#options;
+    const { signal } = this.#stopping;
+    await using stack = new AsyncDisposableStack();
+    const { deployment } = access;
+    const accounts = stack.use(
+      new SchedulerAccounts({ folder, deployment, treasury, postingFunds: POSTING_FUNDS, signal }),
+    );
+    const { operator, pool } = await accounts.operator();
+    const ledger = new StatementLedger({
+      ...{ operator, pool, database: this.#database, stepPrice: weiOfThreadMicros(1e9) },
+      posterOf: (user) => accounts.posterOf(user),
+      onError: (error) => this.#warn("a job of the scheduler could not be paid", error),
+    });
+    owner.use(stack.move());
+    return () => accounts.supplyGas(operator).then(() => ledger.pass(access.now(), signal));
+  }
+
+  /** Everything is tried again, so an error is logged only when it changes. */
+  #warn(what: string, error: unknown): void {
+    const warning = `${what}: ${describeError(error).message}`;
+    if (warning !== this.#lastWarning) this.#options.logger.warn(warning);
+    this.#lastWarning = warning;
+  }
+}
+
+function peerOf({ user, machine }: Standing): Peer | undefined {
+  if (machine !== undefined) return { role: "machine", name: machine.name };
+  // The invitation that machines share is for joining only.
+  return user === undefined || user.machines !== undefined ? undefined : { role: "client", name: user.name };
+}

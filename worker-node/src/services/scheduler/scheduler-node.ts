@@ -1,0 +1,131 @@
+import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
+import {
+  type MachineJob,
+  MachineSession,
+  type MachineTask,
+  type Offer,
+  type Outcome,
+  SchedulerLink,
+} from "@conun/sdk/internal/scheduler";
+import type { Containers } from "../../runtime/containers.ts";
+import { NO_USAGE, type Usage } from "../../strategy/resources.ts";
+import type { LabShared } from "../directory-watch.ts";
+import type { Service } from "../service.ts";
+import { LoadedJob, type LoadedJobParts } from "./loaded-job.ts";
+
+interface SchedulerNodeParts extends LoadedJobParts, Pick<LabShared, "gate" | "signal" | "works"> {
+  readonly containers: LoadedJobParts["containers"] & Pick<Containers, "capacity" | "status">;
+  /** Whether it must take no further task: it is stopping, or a job of the market waits for a thread. */
+  readonly isHeldBack: () => boolean;
+}
+
+const TICK_MS = 250;
+/** A job's program stays loaded for this long after its last task. */
+const IDLE_MS = 60_000;
+/** A paused machine disconnects after this time, in which it returns the tasks that it has not started. */
+const PAUSING_MS = 2_000;
+const MIB = 2 ** 20;
+const NOTHING: Offer = { threads: 0, memoryMib: 0 };
+
+/** Runs the tasks that a lab's scheduler assigns to this machine: docs/design/scheduler.md. */
+export class SchedulerNode implements Service {
+  readonly #parts: SchedulerNodeParts;
+  readonly #session = new MachineSession({
+    offer: NOTHING,
+    now: steadyNow,
+    run: (task, done) => this.#run(task, done),
+  });
+  readonly #jobs = new Map<MachineJob, LoadedJob>();
+  #validator = "";
+  #link: SchedulerLink | undefined;
+  #closing: Promise<void> | undefined;
+  /** The worker's rounds wait for the chain, so this service has a timer of its own. */
+  #timer: NodeJS.Timeout | undefined;
+  #unpausedAt = 0;
+  #lastError = "";
+
+  constructor(parts: SchedulerNodeParts) {
+    this.#parts = parts;
+  }
+
+  get usage(): Usage {
+    const { threads, memoryMib } = this.#session.used;
+    return { ...NO_USAGE, threads, memoryBytes: memoryMib * MIB };
+  }
+
+  get isBusy(): boolean {
+    return this.#session.isBusy;
+  }
+
+  round(): void {
+    const { directory, signal, works } = this.#parts;
+    if (!works || signal.aborted || directory.current?.scheduler === undefined) return;
+    this.#validator = directory.current.scheduler;
+    this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#session.setOffer(NOTHING);
+    this.#session.releaseAll();
+    this.#disconnect();
+    for (const job of this.#jobs.values()) job[Symbol.dispose]();
+    await this.#closing;
+  }
+
+  #tick(): void {
+    const { containers, directory, gate } = this.#parts;
+    const now = steadyNow();
+    if (gate.hold === undefined) this.#unpausedAt = now;
+    this.#session.setOffer(this.#offer());
+    this.#session.tick();
+    // The scheduler gives the tasks of an absent machine to others, and still takes its results if it returns first.
+    const isPaused = now - this.#unpausedAt > PAUSING_MS;
+    const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
+    if (isPaused || !isMember) this.#disconnect();
+    else if (containers.status?.state === "ready") this.#connect();
+    for (const [key, job] of this.#jobs) {
+      if (now - (job.idleSince ?? now) < IDLE_MS) continue;
+      job[Symbol.dispose]();
+      this.#jobs.delete(key);
+    }
+  }
+
+  #offer(): Offer {
+    const { computer, containers, directory, gate, isHeldBack } = this.#parts;
+    if (gate.hold !== undefined || directory.machine?.isDraining || isHeldBack()) return NOTHING;
+    const { threads, memoryBytes } = containers.capacity;
+    const usedByMarket = Math.max(0, computer.running - this.#session.used.threads);
+    return { threads: Math.max(0, threads - usedByMarket), memoryMib: Math.floor(memoryBytes / MIB) };
+  }
+
+  #connect(): void {
+    if (this.#link !== undefined || this.#closing !== undefined) return;
+    const { log } = this.#parts;
+    const onOpen = (): void => {
+      this.#lastError = "";
+      log.info("connected to the lab's scheduler");
+    };
+    const onError = (cause: Error): void => {
+      if (cause.message !== this.#lastError)
+        log.warn({ error: describeError(cause) }, "no connection to the scheduler");
+      this.#lastError = cause.message;
+    };
+    this.#link = new SchedulerLink(this.#validator, this.#session, { onOpen, onError });
+  }
+
+  #disconnect(): void {
+    this.#closing ??= this.#link?.[Symbol.asyncDispose]().then(() => {
+      this.#closing = undefined;
+    });
+    this.#link = undefined;
+  }
+
+  #run(task: MachineTask, done: (outcome?: Outcome) => void): () => void {
+    const job = this.#jobs.getOrInsertComputed(task.job, (key) => new LoadedJob(this.#parts, this.#validator, key));
+    const stopped = new AbortController();
+    void job.run(task, stopped.signal).then(done);
+    return () => stopped.abort();
+  }
+}
