@@ -13,11 +13,11 @@ const nameOf = (command: Command): string =>
  */
 export function addExamples(program: Command, examples: readonly string[], overview: readonly string[]): void {
   const examplesOf = (name: string): string[] => examples.filter((line) => `${line} `.startsWith(`${name} `));
-  const first = overview.flatMap((name) => examplesOf(name).slice(0, 1));
-  for (const command of everyCommand(program)) {
-    const lines = command === program ? first : examplesOf(nameOf(command));
-    if (lines.length === 0) continue;
-    command.addHelpText("after", `\nExamples:\n${lines.map((line) => `  ${program.name()} ${line}`).join("\n")}`);
-  }
+  const textFor = (command: Command): string => {
+    const lines =
+      command === program ? overview.flatMap((name) => examplesOf(name).slice(0, 1)) : examplesOf(nameOf(command));
+    return lines.length === 0 ? "" : `\nExamples:\n${lines.map((line) => `  ${program.name()} ${line}`).join("\n")}`;
+  };
+  for (const command of everyCommand(program)) command.addHelpText("after", () => textFor(command));
   program.addHelpText("after", `\nRun \`${program.name()} COMMAND --help\` for a command's options and examples.`);
 }
