@@ -53,7 +53,7 @@ export interface GatewayOptions {
   readonly index?: (() => string | undefined) | undefined;
   /** Without it, everybody is admitted. */
   readonly access?: Access | undefined;
-  readonly scheduler?: Pick<SchedulerService, "accept" | "isOpen"> | undefined;
+  readonly scheduler?: Pick<SchedulerService, "accept" | "close"> | undefined;
   /** Signs with the validator's account. The gateway closes it when it stops. */
   readonly signer?: ReturnType<typeof lazyClient> | undefined;
   /** Hears that the network's pool could not be updated; that is tried again. */
@@ -176,7 +176,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     socket.on("error", () => undefined); // it is closed then
     const usage = meter.open(clientOf(request, settings.proxies));
     const isScheduled = routeOf(request) === SCHEDULER_PATH;
-    const isServed = usage.wait() === 0 && (isScheduled ? scheduler?.isOpen : chain.current !== undefined);
+    const isServed = usage.wait() === 0 && (isScheduled || chain.current !== undefined);
     if (isServed) usage.spend(POINTS.listen);
     const caller: Standing | undefined = isServed
       ? await (gate?.judge(request, socket, "/rpc", usage) ?? {})
@@ -200,6 +200,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     async stop() {
       gate?.stop();
       pool?.stop();
+      scheduler?.close();
       await signer.close();
       tls?.stop();
       await Promise.all([serving.stop(), heads.stop()]);

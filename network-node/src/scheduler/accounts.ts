@@ -22,7 +22,7 @@ import { hexlify, MaxUint256, Wallet } from "ethers";
 import pLimit from "p-limit";
 import type { MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";
-import { ownGatewayOf } from "../member/client.ts";
+import { ownRpcOf } from "../member/client.ts";
 
 export interface AccountsOptions {
   readonly folder: MemberFolder;
@@ -37,6 +37,7 @@ export interface AccountsOptions {
 const POOL_NAME = "statements";
 const STAKE = con("1000");
 const GAS = con("5");
+const FIRST_COINS = con("0.1");
 
 /** All keys derive from the validator's, so a backup needs no further secret. Each step is skipped once the chain shows it. */
 export class SchedulerAccounts implements AsyncDisposable {
@@ -95,7 +96,13 @@ export class SchedulerAccounts implements AsyncDisposable {
     const to: Address = signing(client).address;
     return this.#inTurn(async () => {
       const balance = await getBalance(client, { address: to, signal });
-      if (balance < least) await transfer(await treasury(), { to, amount: 2n * least - balance, signal });
+      if (balance >= least) return;
+      const from = await treasury();
+      // With its first coins, an account can exchange CON for gas by itself.
+      if ((await client.provider.getBalance(to)) === 0n) {
+        await signing(from).tx.send({ to, data: "0x", value: FIRST_COINS, kind: "gas" }, { signal });
+      }
+      await transfer(from, { to, amount: 2n * least - balance, signal });
     });
   }
 
@@ -104,8 +111,7 @@ export class SchedulerAccounts implements AsyncDisposable {
     return this.#clients.getOrInsertComputed(role, () => {
       const key = hkdfSync("sha256", folder.keys.account, "conun/scheduler/v1", role, 32);
       const signer = new Wallet(hexlify(new Uint8Array(key)));
-      // Unlike geth, the gateway exchanges a new account's CON for gas.
-      const rpc = [`${ownGatewayOf(folder)}/rpc`];
+      const rpc = [ownRpcOf(folder)];
       return createClient({ rpc, signer, deployment, signal }).catch((error: unknown) => {
         this.#clients.delete(role);
         throw error;

@@ -54,6 +54,11 @@ export class SchedulerService implements AsyncDisposable {
   accept(request: IncomingMessage, stream: Duplex, head: Buffer, standing: Standing): boolean {
     const peer = peerOf(standing);
     if (peer === undefined || !this.isOpen) return false;
+    // A refusal would cancel the client's job, which has to outlast a restart.
+    if (this.#stopping.signal.aborted) {
+      stream.destroy();
+      return true;
+    }
     this.#server ??= new SchedulerServer({
       database: this.#database,
       quotaOf: (user) => this.#quotaOf(user),
@@ -71,9 +76,14 @@ export class SchedulerService implements AsyncDisposable {
     this.#database.copyTo(path);
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  /** Ends its connections, and takes no more. */
+  close(): void {
     this.#stopping.abort();
     this.#closeServer();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.close();
     await this.#paying;
     this.#database[Symbol.dispose]();
   }

@@ -11,6 +11,7 @@ import {
   ZERO_HASH,
 } from "@conun/sdk";
 import { signing } from "@conun/sdk/internal";
+import { STATEMENT_PROGRAM } from "@conun/sdk/internal/scheduler";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { hexlify, id, keccak256 } from "ethers";
 import { STATEMENT_MICROS } from "./statements.ts";
@@ -27,9 +28,6 @@ interface SpecParameters extends StatementTerms {
   readonly description: Uint8Array;
   readonly signal: AbortSignal;
 }
-
-/** Tells readers of the chain that a job's tasks are statements. */
-const STATEMENT_PROGRAM = id("conun.statement") as Hex;
 
 /** A market job whose tasks are the statements of one of the scheduler's jobs, with the escrow for the first one. */
 export async function statementSpec(poster: Client, parameters: SpecParameters): Promise<JobSpec> {

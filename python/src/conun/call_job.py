@@ -20,6 +20,7 @@ from .errors import TaskFailed
 from .job_name import name_flags
 from .packer import Packer, packing
 from .placing import Origin
+from .program_key import program_key_flags
 from .run import Choices, Run
 
 
@@ -105,6 +106,7 @@ class CallJob:
                 stops_at=shared.delivery.stops_at,
                 allow_pickle=options.allow_pickle,
                 may_fork=may_fork_now,
+                key_flags=functools.partial(program_key_flags, options),
             )
             on_replaced = functools.partial(shared.delivery.replace, self._correctable)
             origin_of = functools.partial(origin_among, self._correctable)
@@ -199,10 +201,11 @@ class CallJob:
             command.send({"end": True})
 
     def _append(self, stream: CallStream, run: Run, command: Command) -> None:
-        for future, stdin in stream.take():
-            if not future.done():
-                self._watch(run.total, future, command)
-                run.append(command, stdin)
+        wanted = [(future, stdin) for future, stdin in stream.take() if not future.done()]
+        for index, (future, _) in enumerate(wanted, run.total):
+            self._watch(index, future, command)
+        if wanted:
+            run.append(command, [stdin for _, stdin in wanted])
 
     def _fail_unserved(self, run: Run) -> None:
         while run.unserved:

@@ -95,9 +95,9 @@ class Command:
         """Answers the event `trial`."""
         self._write(b"y")
 
-    def send(self, request: dict[str, Any]) -> None:
+    def send(self, *requests: dict[str, Any]) -> None:
         """For a command that appends to a task stream."""
-        self._write(json.dumps(request).encode() + b"\n")
+        self._write("".join(json.dumps(one) + "\n" for one in requests).encode())
 
     def _write(self, data: bytes) -> None:
         assert self._process.stdin

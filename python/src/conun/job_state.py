@@ -28,10 +28,10 @@ class JobState:
             paths += paths_named_in(path).difference(paths)
         self._paths = [*paths, *options.files]
         self._libraries = [entry for entry in sys.path if is_library(Path(entry).resolve())]
-        self._first = self._current()
+        self.first = self._current()
 
     def has_changed(self) -> bool:
-        return self._current() != self._first
+        return self._current() != self.first
 
     def _current(self) -> list[object]:
         installed = list(sys.path), list(map(stamp_of, self._libraries))

@@ -1,5 +1,6 @@
 """`conun.map` and `conun.attach`."""
 
+import functools
 import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
@@ -13,6 +14,7 @@ from .files import Files
 from .job_name import name_flags, name_of
 from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
+from .program_key import program_key_flags
 from .request import Request
 from .results import Results
 from .run import Choices, Posted, Run
@@ -121,7 +123,10 @@ def map(
     caller = Caller()
     job.warn_of(parcel, caller)
     display = Display(progress, job.flags)
-    choices = Choices(flags, ordered, not return_exceptions, display, job.trial_seconds, allow_pickle=allow_pickle)
+    key_flags = functools.partial(program_key_flags, job)
+    choices = Choices(
+        flags, ordered, not return_exceptions, display, job.trial_seconds, allow_pickle=allow_pickle, key_flags=key_flags
+    )
     return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, parcel.seed)
 
 

@@ -36,6 +36,7 @@ from .surroundings import describe_file_times, describe_local_time, describe_pro
 from .task_file import SentFile
 
 SCRIPT = "conun_map.py"
+INPUTS = "inputs.jsonl"
 # The second one shows whether a call depends on the one before.
 TRIAL_INPUTS = 2
 # A function within these limits is sent with each input. The program is then the same for all functions with the same
@@ -91,7 +92,7 @@ class Parcel:
 
     def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
-        if (self._common_files or self._own_files) and not self._is_native:
+        if self.has_task_files and not self._is_native:
             raise CannotTravel("conun.File needs native=True. In the sandbox, pass the file's content, or use files=.")
         self.require_same_files()
         needs, size = self._needs, len(self._function)
@@ -153,6 +154,10 @@ class Parcel:
         for file in self._common_files.union(*self._own_files.values()):
             file.require_unchanged()
 
+    @property
+    def has_task_files(self) -> bool:
+        return bool(self._common_files or self._own_files)
+
     def live_calls(self) -> list[Call] | None:
         """The first inputs themselves, if they and the function are as they were sent, and a fork has its own copy."""
         if self._needs.has_shared_memory or not all(map(self._is_unchanged, self._kept)):
@@ -169,7 +174,7 @@ class Parcel:
 
     def write(self, folder: Path, allow_pickle: bool = False, has_sections: bool = True) -> list[str]:
         """Gives the arguments of `conun job map`."""
-        program, data, inputs = folder / "program", folder / "data", folder / "inputs.jsonl"
+        program, data, inputs = folder / "program", folder / "data", folder / INPUTS
         self._write_program(program)
         preferences = f"ALLOW_PICKLE = {allow_pickle}\nHAS_SECTIONS = {has_sections}\nLOG_LEVELS = {log_levels()!a}\n"
         (program / "conun" / "remote" / "preferences.py").write_text(preferences)

@@ -38,6 +38,8 @@ class Choices:
     allow_pickle: bool = False
     # Whether it is safe to fork now, for a repetition of the local trial.
     may_fork: Callable[[], bool] = lambda: True
+    # The options that identify the program of a parcel, once that is written into a folder.
+    key_flags: Callable[[Parcel, Path], list[str]] = lambda *_: []
 
 
 @dataclasses.dataclass(frozen=True)
@@ -158,13 +160,14 @@ class Run:
         is_reviewed = choices.trial_seconds or choices.stops_at
         has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
-        return ["map", *written, self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
+        key = choices.key_flags(self._work, folder)
+        return ["map", *written, *key, self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
 
-    def append(self, command: Command, stdin: bytes) -> None:
-        """Adds a task, whose index is the `total` so far."""
-        command.send({"stdinBase64": base64.b64encode(stdin).decode()})
-        self.total += 1
-        self._progress.total += 1
+    def append(self, command: Command, inputs: list[bytes]) -> None:
+        """Adds tasks, whose indexes begin at the `total` so far."""
+        command.send(*({"stdinBase64": base64.b64encode(stdin).decode()} for stdin in inputs))
+        self.total += len(inputs)
+        self._progress.total += len(inputs)
         self._display.resume(self._progress)
 
     def withdraw(self, command: Command, index: int) -> None:

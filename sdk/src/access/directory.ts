@@ -53,6 +53,10 @@ export interface Directory {
 export const isLab = (directory: Directory | undefined): boolean =>
   directory?.closed === true && directory.pool !== undefined;
 
+/** Whether a job's option `pool` means the network's own pool, as it does when it is left out. */
+export const isNetworkPool = (directory: Directory | undefined, pool: number | string | undefined): boolean =>
+  pool === undefined || [directory?.pool?.name, String(directory?.pool?.id)].includes(String(pool));
+
 /** The validator that answered a client last. It is asked first, so that a dead one delays only one request. */
 const lastAnswered = new WeakMap<object, string>();
 

@@ -19,3 +19,4 @@ export {
   WITHDRAWN,
 } from "../scheduler/messages.ts";
 export { keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";
+export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";

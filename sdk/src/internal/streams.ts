@@ -1,6 +1,6 @@
 // Like index.ts. It is separate because it loads all that posts and follows jobs.
 
-export { schedulerFor } from "../node/scheduler/eligibility.ts";
+export { isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
 export { ScheduledJob } from "../node/scheduler/scheduled-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";
 export { linkFor } from "../requester/streams/lab.ts";

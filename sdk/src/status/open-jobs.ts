@@ -14,6 +14,7 @@ import type { JobId } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { getJobState } from "../requester/track/job-state.ts";
 import { isDone, isOver } from "../requester/track/progress.ts";
+import { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
 
 /** Jobs whose batches one reading covers. */
 const MAX_OPEN_JOBS = 200;
@@ -55,7 +56,7 @@ export class OpenJobs {
       if (rewoundTo !== undefined) this.#rewind(rewoundTo);
       for (const event of events) {
         const posted = postedJob(this.#client, event);
-        if (posted !== undefined) this.#posted.set(posted.jobId, posted);
+        if (posted !== undefined && posted.spec.programId !== STATEMENT_PROGRAM) this.#posted.set(posted.jobId, posted);
         if (event.name === "JobClosed") this.#closed.set(event.jobId, event.log.blockNumber);
       }
     }

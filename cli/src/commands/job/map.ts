@@ -21,6 +21,7 @@ import type { InputSource, MapInputs } from "./inputs/inputs.ts";
 import { singleInput } from "./inputs/single.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
+import { isInLastLab } from "./last-lab.ts";
 import { loggedIn } from "./logs/logged.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { estimateTold, withoutOutputs } from "./plan/budget.ts";
@@ -71,7 +72,8 @@ export async function mapCommand(
   folder: string | undefined,
   given: MapCommandOptions,
 ): Promise<void> {
-  const options = await checkedOptions(context, program, { ...given, folder });
+  const known = isInLastLab(context) && given.native === true ? { pool: true } : {};
+  const options = await checkedOptions(context, program, { ...given, folder }, known);
   const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
   for (const name of options.wait ? [] : WAITING_ONLY) {

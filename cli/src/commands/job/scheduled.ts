@@ -2,13 +2,14 @@
 
 import type { LoadedProgram } from "@conun/sdk";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
-import type { Names } from "@conun/sdk/internal/status";
-import { ScheduledJob, schedulerFor } from "@conun/sdk/internal/streams";
+import { readNames } from "@conun/sdk/internal/status";
+import { isSchedulable, ScheduledJob, schedulerOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { type AppendOptions, isForOneJob } from "./append.ts";
 import { readRequests, tellFailure } from "./append-requests.ts";
 import type { MapInputs } from "./inputs/inputs.ts";
+import type { Lab } from "./last-lab.ts";
 import { estimateOptions } from "./options.ts";
 import { warnOnce } from "./plan/warnings.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
@@ -17,24 +18,24 @@ import type { Reader } from "./stream-reader.ts";
 
 type Options = AppendOptions & SaveOptions;
 
-interface Scheduling {
-  readonly conun: Conun;
-  readonly names: Names;
-  readonly validator: string;
-  readonly program: LoadedProgram;
+interface Scheduling extends Lab {
   readonly inputs: Pick<MapInputs, "count" | "read">;
   readonly reader: Reader;
 }
 
-/** The validator whose scheduler runs the command's job. Undefined if the job goes to the market. */
-export function schedulerOf(
-  { dryRun }: Context,
-  { directory }: Names,
-  { traits }: LoadedProgram,
+/** The lab whose scheduler runs the command's job. Undefined if the job goes to the market. */
+export async function labFor(
+  { dryRun, signal }: Context,
+  conun: Conun,
+  program: LoadedProgram,
   options: Options,
-): string | undefined {
-  const needsMarket = dryRun || isForOneJob(options) || options.compare !== undefined;
-  return needsMarket ? undefined : schedulerFor(directory, traits, estimateOptions(options));
+): Promise<Lab | undefined> {
+  if (dryRun || isForOneJob(options) || options.compare !== undefined) return undefined;
+  const job = estimateOptions(options);
+  if (!isSchedulable(program.traits, job)) return undefined;
+  const names = await readNames(conun.client, signal);
+  const validator = schedulerOf(names.directory, job.pool);
+  return validator === undefined ? undefined : { conun, names, validator, program };
 }
 
 /** Runs the inputs and all appended tasks as one job. @returns False if the reader has cancelled it. */

@@ -20,6 +20,7 @@ import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
+import { type KeyedOptions, keepLab, lastLab } from "./last-lab.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
@@ -31,7 +32,7 @@ import { finalityOf } from "./results/finality.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
-import { runScheduled, schedulerOf } from "./scheduled.ts";
+import { labFor, runScheduled } from "./scheduled.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
@@ -45,6 +46,7 @@ import { type RunSettings, showRun } from "./track/run.ts";
 
 type StreamOptions = AppendOptions &
   InputSource &
+  KeyedOptions &
   SaveOptions &
   SourceOptions &
   ContainerOptions & { readonly review?: boolean; readonly postEarly?: boolean };
@@ -57,8 +59,14 @@ export async function streamCommand(given: Context, program: string, options: St
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   let isComplete = false;
   await withInputs(context, program, options, async (opened, bar) => {
+    const last = await lastLab(context, options);
+    if (last !== undefined) {
+      isComplete = await runScheduled(given, { ...last, inputs: opened, reader }, options);
+      return;
+    }
+    await using owned = new AsyncDisposableStack();
     // Before an engine is fetched: the network may not be there.
-    await using conun = await connect(given, { signer: "required" });
+    const conun = owned.use(await connect(given, { signer: "required" }));
     const yes =
       context.yes ||
       ratesOf(conun.client.chainId, conun.client.money).playMoney ||
@@ -74,16 +82,19 @@ export async function streamCommand(given: Context, program: string, options: St
       await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
-    const names = await readNames(conun.client, context.signal);
-    const validator = schedulerOf(context, names, staged, options);
-    if (validator !== undefined) {
-      isComplete = await runScheduled(given, { conun, names, validator, program: staged, inputs, reader }, options);
+    const lab = await labFor(context, conun, staged, options);
+    if (lab !== undefined) {
+      isComplete = await runScheduled(given, { ...lab, inputs, reader }, options);
+      if (!isComplete || options.programKey === undefined) return;
+      owned.move();
+      keepLab(context, options, lab);
       return;
     }
     const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {
       if (options.review !== true) return;
       const written = tried.flatMap((one) => [...splitOutput(one.output).files.keys()].map((name) => [one.task, name]));
-      const unsaved = savingFolder(options, spec, names.directory?.trusted === true) === undefined ? written : [];
+      const { directory } = written.length > 0 ? await readNames(conun.client, context.signal) : {};
+      const unsaved = savingFolder(options, spec, directory?.trusted === true) === undefined ? written : [];
       const results = tried.map((one) => ({
         ...resultFields(one.task, { ...one, trap: trapOf(one) }),
         stdoutBase64: base64Of(splitOutput(one.output).stdout),
@@ -115,6 +126,7 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
+    const names = await readNames(job.client, undefined);
     const guarantee = guaranteeText(
       guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }),
       job.spec,

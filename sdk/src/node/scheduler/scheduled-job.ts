@@ -35,7 +35,7 @@ import type { Storage } from "../../storage/storage.ts";
 import { SchedulerLink } from "./link.ts";
 
 export interface ScheduledJobParts {
-  /** From `schedulerFor`. */
+  /** From `schedulerOf`. */
   readonly validator: string;
   readonly client: Client;
   readonly program: LoadedProgram;

@@ -1,5 +1,6 @@
 /** Which streams send tasks straight to workers, and to which ones. */
 import { hexlify, randomBytes } from "ethers";
+import { isNetworkPool } from "../../access/directory.ts";
 import type { Client } from "../../client/client.ts";
 import { getPoolWorkers } from "../../pools/workers.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
@@ -23,9 +24,8 @@ export async function linkFor(
   const hasKey = client.signer !== undefined && "signingKey" in client.signer;
   if (needsJob !== undefined || replicas > 1 || !hasKey || (checkpoints && (checkpoints.seconds ?? checkpoints.steps)))
     return { id };
-  const { trusted, pool: own } = (await readNames(client, signal)).directory ?? {};
-  const isOwnPool = pool === undefined || [own?.name, String(own?.id)].includes(String(pool));
-  return trusted === true && isOwnPool ? { id, channel: randomDigits(8) } : { id };
+  const { directory } = await readNames(client, signal);
+  return directory?.trusted === true && isNetworkPool(directory, pool) ? { id, channel: randomDigits(8) } : { id };
 }
 
 /** The owners of a trusted lab's workers, by operator in lower case. Undefined while the directory cannot be read. */

@@ -12,16 +12,16 @@ import type { Containers } from "../../runtime/containers.ts";
 import { NO_USAGE, type Usage } from "../../strategy/resources.ts";
 import type { LabShared } from "../directory-watch.ts";
 import type { Service } from "../service.ts";
-import { LoadedJob, type LoadedJobParts } from "./loaded-job.ts";
+import { programKeyOf, ScheduledProgram, type ScheduledProgramParts } from "./scheduled-program.ts";
 
-interface SchedulerNodeParts extends LoadedJobParts, Pick<LabShared, "gate" | "signal" | "works"> {
-  readonly containers: LoadedJobParts["containers"] & Pick<Containers, "capacity" | "status">;
+interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gate" | "signal" | "works"> {
+  readonly containers: ScheduledProgramParts["containers"] & Pick<Containers, "capacity" | "status">;
   /** Whether it must take no further task: it is stopping, or a job of the market waits for a thread. */
   readonly isHeldBack: () => boolean;
 }
 
 const TICK_MS = 250;
-/** A job's program stays loaded for this long after its last task. */
+/** A program stays loaded for this long after its last task. */
 const IDLE_MS = 60_000;
 /** A paused machine disconnects after this time, in which it returns the tasks that it has not started. */
 const PAUSING_MS = 2_000;
@@ -36,7 +36,8 @@ export class SchedulerNode implements Service {
     now: steadyNow,
     run: (task, done) => this.#run(task, done),
   });
-  readonly #jobs = new Map<MachineJob, LoadedJob>();
+  readonly #keys = new WeakMap<MachineJob, string>();
+  readonly #programs = new Map<string, ScheduledProgram>();
   #validator = "";
   #link: SchedulerLink | undefined;
   #closing: Promise<void> | undefined;
@@ -70,7 +71,7 @@ export class SchedulerNode implements Service {
     this.#session.setOffer(NOTHING);
     this.#session.releaseAll();
     this.#disconnect();
-    for (const job of this.#jobs.values()) job[Symbol.dispose]();
+    for (const program of this.#programs.values()) program[Symbol.dispose]();
     await this.#closing;
   }
 
@@ -85,10 +86,10 @@ export class SchedulerNode implements Service {
     const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
     if (isPaused || !isMember) this.#disconnect();
     else if (containers.status?.state === "ready") this.#connect();
-    for (const [key, job] of this.#jobs) {
-      if (now - (job.idleSince ?? now) < IDLE_MS) continue;
-      job[Symbol.dispose]();
-      this.#jobs.delete(key);
+    for (const [key, program] of this.#programs) {
+      if (now - (program.idleSince ?? now) < IDLE_MS) continue;
+      program[Symbol.dispose]();
+      this.#programs.delete(key);
     }
   }
 
@@ -123,9 +124,10 @@ export class SchedulerNode implements Service {
   }
 
   #run(task: MachineTask, done: (outcome?: Outcome) => void): () => void {
-    const job = this.#jobs.getOrInsertComputed(task.job, (key) => new LoadedJob(this.#parts, this.#validator, key));
+    const key = this.#keys.getOrInsertComputed(task.job, programKeyOf);
+    const program = this.#programs.getOrInsertComputed(key, () => new ScheduledProgram(this.#parts, this.#validator));
     const stopped = new AbortController();
-    void job.run(task, stopped.signal).then(done);
+    void program.run(task, stopped.signal).then(done);
     return () => stopped.abort();
   }
 }

@@ -1,0 +1,57 @@
+/** Keeps the connection and the program of a resident process's last scheduled job, for a next one with the same program. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { LoadedProgram } from "@conun/sdk";
+import type { Names } from "@conun/sdk/internal/status";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../globals.ts";
+
+export interface Lab {
+  readonly conun: Conun;
+  readonly names: Names;
+  /** The one with the scheduler. */
+  readonly validator: string;
+  readonly program: LoadedProgram;
+}
+
+export interface KeyedOptions {
+  /** The reader's digest of all files that the program is built from. */
+  readonly programKey?: string | undefined;
+}
+
+interface Kept {
+  readonly lab: Lab;
+  readonly config: Context["config"];
+  readonly shared: unknown;
+  readonly until: number;
+}
+
+/** After this time the program is built and stored again, which renews its place in storage. */
+const KEPT_MS = 600_000;
+/** The key covers the files that these options name, and the others do not change the program. */
+const OF_ONE_JOB = ["append", "functionFile", "jsonl", "name", "requirements", "saveFiles", "seed"];
+
+let kept: Kept | undefined;
+
+const sharedPartOf = (options: KeyedOptions): unknown =>
+  Object.entries(options).filter(([name]) => !OF_ONE_JOB.includes(name));
+
+/** Whether the command's network is that of the last job, and so is known to have a pool. */
+export const isInLastLab = ({ config }: Context): boolean =>
+  kept !== undefined && Date.now() < kept.until && isDeepStrictEqual(kept.config, config);
+
+/** The lab of the last job, if this one has the same program and settings. Otherwise its connection is closed. */
+export async function lastLab(context: Context, options: KeyedOptions): Promise<Lab | undefined> {
+  if (kept === undefined) return undefined;
+  const { lab, shared } = kept;
+  if (isInLastLab(context) && isDeepStrictEqual(shared, sharedPartOf(options))) return lab;
+  kept = undefined;
+  await lab.conun[Symbol.asyncDispose]();
+  return undefined;
+}
+
+/** Takes over the lab's connection. Its program must be in storage. */
+export function keepLab({ config }: Context, options: KeyedOptions, lab: Lab): void {
+  const { publish: _, ...program } = lab.program;
+  kept = { lab: { ...lab, program }, config, shared: sharedPartOf(options), until: Date.now() + KEPT_MS };
+}

@@ -1,0 +1,168 @@
+import { createHash } from "node:crypto";
+import { describeError, type Hex } from "@conun/sdk";
+import { abortable, type Executable, steadyNow } from "@conun/sdk/internal";
+import { isLost, unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
+import { WarningScanner } from "@conun/sdk/internal/pools";
+import {
+  keptUntil,
+  type MachineJob,
+  type MachineTask,
+  type Outcome,
+  type PayloadHead,
+  Payloads,
+} from "@conun/sdk/internal/scheduler";
+import { CONTAINER_STEPS_PER_SECOND } from "@conun/sdk/runtimes";
+import { httpStorage, type Storage } from "@conun/sdk/storage";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
+import type { Containers } from "../../runtime/containers.ts";
+import { type Task, type Outcome as TaskOutcome, vmLimits } from "../../runtime/execute.ts";
+import { MaterialError } from "../../runtime/library.ts";
+import { needsOf } from "../../strategy/resources.ts";
+import type { LabShared } from "../directory-watch.ts";
+
+export interface ScheduledProgramParts
+  extends Pick<LabShared, "client" | "computer" | "directory" | "library" | "log"> {
+  readonly containers: Pick<Containers, "load" | "refusalOfScheduled">;
+}
+
+interface Described {
+  readonly terms: PayloadHead<"job">;
+  readonly program: Uint8Array;
+}
+
+const MIB = 2 ** 20;
+
+const digestOf = (...parts: readonly (string | Uint8Array)[]): string =>
+  parts.reduce((hash, part) => hash.update(part), createHash("sha256")).digest("hex");
+
+/** Jobs with the same key share a {@link ScheduledProgram}. A user's name has no line break. */
+export const programKeyOf = ({ user, description }: MachineJob): string => digestOf(`${user}\n`, description);
+
+/** Runs the tasks of those jobs of one user that have the same description. The program is loaded for the first task. */
+export class ScheduledProgram implements Disposable {
+  /** Steady milliseconds. Undefined while a task runs. */
+  idleSince: number | undefined;
+  readonly #parts: ScheduledProgramParts;
+  readonly #storageUrl: string;
+  readonly #storage: Storage;
+  readonly #payloads: Payloads;
+  readonly #disposed = new AbortController();
+  /** The resources that the owner's settings have last allowed for a job's tasks. */
+  readonly #allowed = new WeakMap<MachineJob, string>();
+  #described: Promise<Described> | undefined;
+  #executable: Promise<Executable> | undefined;
+  #running = 0;
+
+  constructor(parts: ScheduledProgramParts, validator: string) {
+    this.#parts = parts;
+    this.#storageUrl = `${validator}/storage`;
+    this.#storage = httpStorage({ url: this.#storageUrl, outputs: true });
+    this.#payloads = new Payloads(this.#storage);
+  }
+
+  /** @returns Undefined if the signal has stopped the task. */
+  async run(task: MachineTask, signal: AbortSignal): Promise<Outcome | undefined> {
+    this.#running++;
+    this.idleSince = undefined;
+    try {
+      const { terms, executable } = await abortable(this.#prepare(task), signal);
+      return await this.#run(task, terms, executable, signal);
+    } catch (cause) {
+      if (signal.aborted) return undefined;
+      const error = describeError(cause);
+      this.#parts.log.warn({ job: task.job.name, user: task.job.user, error }, "a scheduled task was declined");
+      return { refusal: error.message };
+    } finally {
+      if (--this.#running === 0) this.idleSince = steadyNow();
+    }
+  }
+
+  [Symbol.dispose](): void {
+    this.#disposed.abort();
+    this.#executable?.then(
+      (executable) => executable[Symbol.dispose](),
+      () => undefined,
+    );
+  }
+
+  /** What has failed is tried again for the next task. */
+  async #prepare(task: MachineTask): Promise<Pick<Described, "terms"> & { readonly executable: Executable }> {
+    const { containers, library } = this.#parts;
+    const { signal } = this.#disposed;
+    const { name, user, description } = task.job;
+    this.#described ??= this.#payloads.decode("job", description, signal).then(
+      ({ head, bytes }) => ({ terms: head, program: bytes }),
+      (error: unknown) => {
+        this.#described = undefined;
+        throw error;
+      },
+    );
+    const { terms, program } = await this.#described;
+    this.#requireAllowed(task, { terms, program });
+    const source = {
+      job: name,
+      requester: `user ${user}`,
+      providers: [this.#storageUrl],
+      storesFiles: terms.storesFiles,
+    };
+    this.#executable ??= library.load(containers, program, source, signal).catch((error: unknown) => {
+      this.#executable = undefined;
+      throw error;
+    });
+    return { terms, executable: await this.#executable };
+  }
+
+  #requireAllowed(task: MachineTask, { terms, program }: Described): void {
+    const { containers, directory } = this.#parts;
+    const { job, threads, memoryMib, seconds } = task;
+    const resources = `${threads} ${memoryMib} ${seconds}`;
+    if (this.#allowed.get(job) === resources) return;
+    const accounts = directory.current?.users.find(({ name }) => name === job.user)?.accounts ?? [];
+    const refusal = containers.refusalOfScheduled({ accounts, program, threads, limits: limitsOf(task, terms) });
+    if (refusal !== undefined) throw new MaterialError(refusal, undefined);
+    this.#allowed.set(job, resources);
+  }
+
+  async #run(
+    task: MachineTask,
+    terms: Described["terms"],
+    executable: Executable,
+    signal: AbortSignal,
+  ): Promise<Outcome> {
+    const { client, computer } = this.#parts;
+    const { job, index, seconds } = task;
+    const limits = limitsOf(task, terms);
+    let scanner: WarningScanner | undefined;
+    const onLog: Task["onLog"] = (bytes) => {
+      scanner ??= new WarningScanner();
+      scanner.write(bytes);
+    };
+    const storeFiles: Task["storeFiles"] = (paths, options) => {
+      const place = { jobId: job.name as Hex, hint: "", storage: this.#storage, until: keptUntil() };
+      return uploadOutputs(client, { ...place, requester: terms.requester }, paths, options);
+    };
+    const compute = async ({ bytes: input }: { readonly bytes: Uint8Array }): Promise<TaskOutcome> => {
+      // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
+      const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
+      const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: seconds };
+      const tasks = [{ ...own, executable, input, limits, onLog, storeFiles }];
+      const { outcomes } = await computer.run({ tasks, needs: needsOf({ limits }, executable.traits), signal });
+      return outcomes[0] as TaskOutcome;
+    };
+    const failWithoutInput = (error: unknown): TaskOutcome => {
+      if (!isLost(error)) throw error;
+      return unstartedResult("The task's input is no longer in storage.", { limits: vmLimits(limits) });
+    };
+    const reading = this.#payloads.decode("input", task.input, signal);
+    const { kind, code, output, steps } = await reading.then(compute, failWithoutInput);
+    const head = { type: "result", kind, warnings: scanner?.finish() } as const;
+    const micros = Math.ceil((Number(steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
+    return { code, micros, output: await this.#payloads.encode(head, output, signal) };
+  }
+}
+
+const limitsOf = ({ memoryMib, seconds }: MachineTask, { outputBytes }: PayloadHead<"job">): Task["limits"] => ({
+  steps: BigInt(seconds) * BigInt(CONTAINER_STEPS_PER_SECOND),
+  pages: BigInt((memoryMib * MIB) / WASM_PAGE_BYTES),
+  outputBytes: BigInt(outputBytes),
+});
