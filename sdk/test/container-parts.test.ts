@@ -9,10 +9,10 @@ import { expect } from "chai";
 import { archiveBytes } from "../src/files/archive.ts";
 import { Admission } from "../src/node/containers/admission.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
-import { usedBytes } from "../src/node/containers/folders.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
 import { fixFor, installPodman } from "../src/node/containers/host-fixes.ts";
 import { appendFolder, listOutFolder } from "../src/node/containers/out-folder.ts";
+import { SmallFolder, usedBytes } from "../src/node/containers/small-folder.ts";
 
 describe("parts of the container runtime", () => {
   let folder: string;
@@ -32,10 +32,12 @@ describe("parts of the container runtime", () => {
     symlinkSync(join(folder, "deep/inner/a"), join(folder, "flat/link"));
     linkSync(join(folder, "linked/a"), join(folder, "linked/b"));
     for (const path of ["deep", "linked"].map((name) => join(folder, name)))
-      expect(await usedBytes([path])).to.equal(du(path));
+      expect(await usedBytes([new SmallFolder(path)])).to.equal(du(path));
     const expected = du(join(folder, "flat"));
     process.env.PATH = folder;
-    const measured = await usedBytes([join(folder, "flat")]).finally(() => Object.assign(process.env, { PATH }));
+    const measured = await usedBytes([new SmallFolder(join(folder, "flat"))]).finally(() =>
+      Object.assign(process.env, { PATH }),
+    );
     expect(measured).to.equal(expected);
   });
 

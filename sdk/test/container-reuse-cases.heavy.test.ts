@@ -237,6 +237,14 @@ for one in free: print(one.random())`;
       );
     });
 
+    it("keeps the checkpoint of a brief later task that has to run again", async () => {
+      const run = await load(program);
+      await run();
+      const code = 'os.path.exists("/checkpoint/a") or (os.mkdir("/checkpoint/a"), sys.exit(143))';
+      // A task that lost its checkpoint would exit like this twice, which is a result.
+      expect(await run(code, { key: "brief" })).to.include({ ending: 0 });
+    });
+
     it("is paused while the worker reads its files", async () => {
       const run = await load(program);
       const code = `def swap():

@@ -1,7 +1,8 @@
-import { existsSync, type FSWatcher, watch, writeFileSync } from "node:fs";
+import { existsSync, watch, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CGROUP_ROOT, read } from "../cgroup-files.ts";
+import { KernelFile } from "./kernel-file.ts";
 
 const MAX_FREEZE_WAIT_MS = 10_000;
 /** The period of the quota that Podman sets for `--cpus`. */
@@ -13,27 +14,35 @@ export const hasUnifiedCgroups = (): boolean => existsSync(join(CGROUP_ROOT, "cg
 const counter = (folder: string, file: string, key?: string): number => counterIn(read(folder, file), key);
 
 function counterIn(text: string, key?: string): number {
-  return Number.parseInt(key === undefined ? text : (new RegExp(`^${key} (\\d+)`, "m").exec(text)?.[1] ?? ""), 10);
+  if (key === undefined) return Number.parseInt(text, 10);
+  const at = `\n${text}`.indexOf(`\n${key} `);
+  return at < 0 ? Number.NaN : Number.parseInt(text.slice(at + key.length), 10);
 }
 
 /** What the kernel counts for one container, under cgroup v1 or v2. */
 export class Cgroup {
   readonly #isUnified: boolean;
   readonly #memory: string;
-  readonly #cpu: string;
   readonly #quota: string | undefined;
   readonly #freezer: string | undefined;
   /** The container's own group first. crun nests it in a systemd scope, and either may count a refused process. */
   readonly #pids: readonly [string, ...string[]];
+  readonly #memoryEvents: KernelFile;
+  readonly #memoryStat: KernelFile;
+  readonly #cpuUsage: KernelFile;
+  readonly #pidEvents: readonly KernelFile[];
 
   private constructor(isUnified: boolean, memory: string, cpu: string, pids: string, freezer?: string, quota?: string) {
     const outer = (folder: string): string => (basename(folder) === "container" ? dirname(folder) : folder);
     this.#isUnified = isUnified;
     this.#memory = outer(memory);
-    this.#cpu = outer(cpu);
     this.#quota = quota && outer(quota);
     this.#freezer = freezer;
     this.#pids = [pids, outer(pids)];
+    this.#memoryEvents = new KernelFile(join(this.#memory, isUnified ? "memory.events" : "memory.oom_control"));
+    this.#memoryStat = new KernelFile(join(this.#memory, "memory.stat"));
+    this.#cpuUsage = new KernelFile(join(outer(cpu), isUnified ? "cpu.stat" : "cpuacct.usage"));
+    this.#pidEvents = [...new Set(this.#pids)].map((folder) => new KernelFile(join(folder, "pids.events")));
   }
 
   /** The group of a container's process; undefined if it has none of its own, or has ended. */
@@ -57,7 +66,7 @@ export class Cgroup {
 
   /** How many processes the kernel has killed for lack of memory. NaN once the group is gone. */
   oomKills(): number {
-    return counter(this.#memory, this.#isUnified ? "memory.events" : "memory.oom_control", "oom_kill");
+    return counterIn(this.#memoryEvents.read(), "oom_kill");
   }
 
   /** Which limit the kernel has enforced, or `host` if it killed a process because the whole machine lacked memory. */
@@ -65,31 +74,38 @@ export class Cgroup {
     const memory = this.#memory;
     if (this.oomKills() > 0) {
       const isBelowLimit = this.#isUnified
-        ? counter(memory, "memory.events", "oom") === 0
+        ? counterIn(this.#memoryEvents.read(), "oom") === 0
         : counter(memory, "memory.max_usage_in_bytes") < 0.9 * counter(memory, "memory.limit_in_bytes");
       return isBelowLimit ? "host" : "memory";
     }
-    return this.#pids.some((folder) => counter(folder, "pids.events", "max") > 0) ? "process" : undefined;
+    return this.#pidEvents.some((file) => counterIn(file.read(), "max") > 0) ? "process" : undefined;
   }
 
-  /** The counters vanish with the container, so polling alone would miss a task that ends right after an event. */
-  watch(onChange: () => void): FSWatcher[] {
-    const files = [...new Set(this.#pids)].map((folder) => join(folder, "pids.events"));
-    if (this.#isUnified) files.push(join(this.#memory, "memory.events"));
-    return files.flatMap((file) => {
+  /**
+   * Keeps the counters open, and reports events until the result is disposed. The counters vanish with the container, so polling
+   * alone would miss a task that ends right after an event.
+   */
+  watch(onChange: () => void): Disposable {
+    const watching = new DisposableStack();
+    for (const file of [this.#memoryEvents, this.#memoryStat, this.#cpuUsage, ...this.#pidEvents]) {
+      file.keepOpen();
+      watching.defer(() => file.close());
+    }
+    for (const { path } of this.#isUnified ? [...this.#pidEvents, this.#memoryEvents] : this.#pidEvents) {
       try {
-        return [watch(file, onChange).on("error", () => undefined)];
+        const watcher = watch(path, onChange).on("error", () => undefined);
+        watching.defer(() => watcher.close());
       } catch {
-        return [];
+        // Polling remains.
       }
-    });
+    }
+    return watching;
   }
 
   /** NaN once the group is gone. */
   cpuSeconds(): number {
-    return this.#isUnified
-      ? counter(this.#cpu, "cpu.stat", "usage_usec") / 1e6
-      : counter(this.#cpu, "cpuacct.usage") / 1e9;
+    const text = this.#cpuUsage.read();
+    return this.#isUnified ? counterIn(text, "usage_usec") / 1e6 : counterIn(text) / 1e9;
   }
 
   /** Sets the CPU quota, which may be a fraction of a thread. @returns False once the group is gone. */
@@ -111,7 +127,7 @@ export class Cgroup {
 
   /** The memory of its processes and of /dev/shm, and its cache of files on disk. NaN once the group is gone. */
   memory(): { readonly usedBytes: number; readonly cacheBytes: number } {
-    const text = read(this.#memory, "memory.stat");
+    const text = this.#memoryStat.read();
     const shared = counterIn(text, this.#isUnified ? "shmem" : "total_shmem");
     return {
       usedBytes: counterIn(text, this.#isUnified ? "anon" : "total_rss") + shared,

@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
-import type { FSWatcher } from "node:fs";
-import { rename } from "node:fs/promises";
+import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { HostFailure, toHex } from "@conun/vm";
 import type { LoggedFailure } from "../../logs/warnings.ts";
@@ -12,15 +11,7 @@ import { SaveWatch } from "./checkpoints/save-watch.ts";
 import type { TaskCheckpoint } from "./checkpoints/task-checkpoint.ts";
 import { DiskWatch } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
-import {
-  createMountFolder,
-  deletedBytes,
-  emptyFolder,
-  isEmpty,
-  removeOwnFolder,
-  restoreAccess,
-  usedBytes,
-} from "./folders.ts";
+import { createMountFolder, deletedBytes, emptyFolder, isEmpty, removeOwnFolder, restoreAccess } from "./folders.ts";
 import type { InputFolder } from "./input-folder.ts";
 import { fillInputFolder, INPUT_FOLDER } from "./input-folder.ts";
 import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
@@ -29,6 +20,7 @@ import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
 import { type ContainerLimits, type ContainerSpec, effectiveLimits, REUSE_SECONDS } from "./run-arguments.ts";
 import type { Sentinel } from "./sentinel.ts";
+import { SmallFolder, usedBytes } from "./small-folder.ts";
 import { Stopwatch } from "./stopwatch.ts";
 import { Streams } from "./streams.ts";
 import { Supervisor } from "./supervisor.ts";
@@ -38,6 +30,8 @@ import { WorkingFolder } from "./working-folder.ts";
 
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
 const NO_CGROUP_SECONDS = 5;
+/** A task in a reused container that ends sooner and saves nothing needs no checkpoint folder of its own. */
+const BRIEF_SECONDS = 0.02;
 
 export interface Finished {
   readonly ending: Ending;
@@ -70,14 +64,16 @@ export class Container {
   limits: ContainerLimits;
   /** The folders of the host that the container sees. */
   readonly mounts: Record<"/tmp" | "/out" | "/checkpoint", string>;
-  cpuSeconds = 0;
   readonly #prepare: (spec: LaunchSpec) => Promise<Launch>;
   readonly #folder: string;
+  readonly #ownCheckpoint: string;
   readonly #spec: ContainerSpec;
   readonly #out: WorkingFolder;
+  readonly #tmp: SmallFolder;
   readonly #disk: DiskWatch;
   readonly #process: Supervisor;
   readonly #createdAt = Date.now();
+  #checkpoint: SmallFolder;
   #launch: Launch | undefined;
   #streams: Streams | undefined;
   #channel: TaskChannel | undefined;
@@ -87,7 +83,8 @@ export class Container {
   #isIdle = false;
   #cgroup: Cgroup | undefined;
   #peak: PeakMemory | undefined;
-  #watchers: FSWatcher[] = [];
+  #watching: Disposable | undefined;
+  #cpuSeconds = 0;
   /** Whether the cgroup could still be read after the task's end, and showed no killed process. */
   #hadNoKills = false;
   #isHeld = false;
@@ -96,6 +93,8 @@ export class Container {
   /** Such a container runs no further task, which would inherit its variables. */
   #isResumed = false;
   #saves: SaveWatch | undefined;
+  /** That of the running task, while /checkpoint is still the container's own folder. */
+  #unplaced: TaskCheckpoint | undefined;
   #clock = new Stopwatch();
   /** With which the clock of a resumed task has begun. */
   #earlierSeconds = 0;
@@ -105,13 +104,20 @@ export class Container {
   /** @param folder A new folder for the container's files. Its name is also the container's. */
   constructor(prepare: (spec: LaunchSpec) => Promise<Launch>, folder: string, spec: ContainerSpec) {
     this.limits = effectiveLimits(spec.limits);
-    const checkpoint = spec.checkpoint ?? join(folder, "checkpoint");
+    this.#ownCheckpoint = join(folder, "checkpoint");
+    const checkpoint = spec.checkpoint ?? this.#ownCheckpoint;
     this.#out = new WorkingFolder(folder, spec.sent, join(folder, "in"));
     this.mounts = { "/tmp": join(folder, "tmp"), "/out": this.#out.path, "/checkpoint": checkpoint };
+    this.#tmp = new SmallFolder(this.mounts["/tmp"]);
+    this.#checkpoint = new SmallFolder(checkpoint);
     this.#prepare = prepare;
     this.#folder = folder;
     this.#spec = { ...spec, limits: this.limits };
-    this.#disk = new DiskWatch(folder, () => this.#isOverDiskLimit());
+    this.#disk = new DiskWatch(folder, {
+      deletedBytes: async () => (this.#streams ? deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0),
+      namedBytes: async () => (this.#streams?.stdout.fileBytes ?? 0) + (await this.#writtenBytes()),
+      limitBytes: () => this.limits.diskBytes,
+    });
     this.#process = new Supervisor({
       pidFile: join(folder, PID_FILE),
       wantsPause: () => this.#isHeld || this.#isFrozen || this.#isCopying,
@@ -122,6 +128,16 @@ export class Container {
 
   get hasExited(): boolean {
     return this.#process.hasExited;
+  }
+
+  get cpuSeconds(): number {
+    this.#readCpuSeconds();
+    return this.#cpuSeconds;
+  }
+
+  /** Whether it waits for a task. */
+  get isWaiting(): boolean {
+    return this.#isIdle && !this.#isResumed && !this.#process.isEnding && !this.#channel?.isBlocked;
   }
 
   get outputBytes(): number {
@@ -149,13 +165,14 @@ export class Container {
       throw error;
     }
     this.#exit = this.#untilExit(this.#launch, this.#streams).finally(() => this.#close());
+    // It may fail while no task waits for it.
+    this.#exit.catch(() => undefined);
     return this.#endSaves(this.#untilTaskEnds(this.#exit, this.#streams));
   }
 
   /** Whether it waits for a task, and can enforce these limits. */
   canRun(limits: ContainerLimits): boolean {
-    if (this.#isResumed) return false;
-    if (!this.#isIdle || this.#process.isEnding || this.#channel?.isBlocked || !this.#launch?.hasImage) return false;
+    if (!this.isWaiting || !this.#launch?.hasImage) return false;
     const first = this.#spec.limits;
     const secondsLeft = first.seconds + REUSE_SECONDS - (Date.now() - this.#createdAt) / 1000;
     return effectiveLimits(limits).memoryBytes === first.memoryBytes && limits.seconds <= secondsLeft;
@@ -163,38 +180,39 @@ export class Container {
 
   /** Deletes the input, the output and the checkpoint of the task that has ended. The container deletes its other files. */
   async forgetTask(): Promise<void> {
-    this.#streams?.reset({ outputBytes: 0 });
+    this.#streams?.forgetTask();
     await this.#channel?.forgetTask();
     await this.#setInputs({ files: [], folders: [] });
-    await this.#moveCheckpoint(join(this.#folder, "checkpoint"));
+    this.#moveCheckpoint(this.#ownCheckpoint);
     if (this.#isFrozen) await emptyFolder(this.mounts["/checkpoint"]);
   }
 
   /** Runs another task, which has no checkpoint yet. @throws As {@link run}. */
   async runNext(spec: Omit<ContainerSpec, "devices">, saving?: TaskCheckpoint): Promise<Finished> {
-    const { checkpoint, inputs, limits, onLog, reuse, stdin } = spec;
+    const { inputs, limits, onLog, reuse, stdin } = spec;
     if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
     this.#isFrozen = false;
     await this.#process.settled();
-    if (checkpoint !== undefined) await this.#moveCheckpoint(checkpoint);
     await this.#setInputs(inputs);
     // Whatever has ended the container so far is not this task's doing.
-    this.#observe();
-    if (!this.canRun(limits)) return NOT_STARTED;
+    this.#enforceLimits();
+    if (!this.isWaiting) return NOT_STARTED;
     this.limits = effectiveLimits(limits);
-    this.#streams.reset(limits, onLog);
+    this.#streams.restart(limits, onLog);
     this.#peak?.restart();
     await this.#channel.send(reuse.request, stdin);
     this.#isIdle = false;
     this.#clock = new Stopwatch();
     this.#clock.setRate(this.#cpuShare.enforced);
-    this.#saves = saving && this.#watchSaves(saving, this.#streams);
+    this.#saves = undefined;
+    this.#unplaced = saving;
     this.#startClock();
     return this.#endSaves(this.#untilTaskEnds(this.#exit, this.#streams));
   }
 
   /** Signals a program that wants to save before a planned move. Resolves once that save has a copy. */
   async askToSave(): Promise<void> {
+    this.#placeCheckpoint();
     if (!this.#isHeld) await this.#saves?.askToSave();
   }
 
@@ -256,13 +274,12 @@ export class Container {
 
   /** A program that exits after the signal to save has no result yet. */
   async #endSaves(running: Promise<Finished>): Promise<Finished> {
-    const saves = this.#saves;
     const finished = await running.catch(async (error: unknown) => {
-      await saves?.close();
+      await this.#saves?.close();
       throw error;
     });
     const { ending } = finished;
-    const hasLeft = await saves?.close(ending.kind === "exited" ? ending.code : undefined);
+    const hasLeft = await this.#saves?.close(ending.kind === "exited" ? ending.code : undefined);
     return hasLeft ? { ...finished, ending: INTERRUPTED } : finished;
   }
 
@@ -270,15 +287,41 @@ export class Container {
     if (inputs && this.#spec.inputs) await fillInputFolder(join(this.#folder, "in"), inputs);
   }
 
-  /** The mount follows its folder, so a task's checkpoint is in place also if this process is killed. */
-  async #moveCheckpoint(path: string): Promise<void> {
-    await rename(this.mounts["/checkpoint"], path);
+  /** The mount follows its folder. */
+  #moveCheckpoint(path: string): void {
+    if (path === this.mounts["/checkpoint"]) return;
+    renameSync(this.mounts["/checkpoint"], path);
     this.mounts["/checkpoint"] = path;
-    await touch(path);
+    this.#checkpoint = new SmallFolder(path);
+  }
+
+  /** From now on, the task's saves are copied, and its checkpoint is in place also if this process is killed. */
+  #placeCheckpoint(): void {
+    const checkpoint = this.#unplaced;
+    if (checkpoint === undefined || this.#streams === undefined) return;
+    this.#unplaced = undefined;
+    try {
+      this.#moveCheckpoint(checkpoint.claimFolder());
+    } catch {
+      // A new container has the folder in place from its start.
+      this.stop(INTERRUPTED);
+      return;
+    }
+    void touch(this.mounts["/checkpoint"]);
+    this.#saves = this.#watchSaves(checkpoint, this.#streams);
+  }
+
+  /** At a task's end, after which it may have to run again. @returns Whether /checkpoint has anything. */
+  #keepCheckpoint(): boolean {
+    const hasSaved = this.#checkpoint.names()?.length !== 0;
+    if (hasSaved) this.#placeCheckpoint();
+    this.#unplaced = undefined;
+    return hasSaved;
   }
 
   async #untilExit(launch: Launch, streams: Streams): Promise<Finished> {
     const status = await this.#process.untilExit(launch, await this.#start(launch, streams));
+    this.#keepCheckpoint();
     const ending = this.#process.stopReason ?? (await this.#explain(launch, status, streams));
     if (ending instanceof Error) throw ending;
     // Its files are about to be read, so no process of it may be left.
@@ -289,16 +332,16 @@ export class Container {
   }
 
   async #untilTaskEnds(exit: Promise<Finished>, streams: Streams): Promise<Finished> {
-    const code = await Promise.race([exit, this.#channel?.reply() ?? exit]);
-    if (typeof code !== "number") return exit;
+    const code = await this.#channel?.reply();
+    if (code === undefined) return exit;
     this.#process.findProcess();
     const stdout = streams.drain();
-    this.#observe();
+    this.#enforceLimits();
     this.#clock.stop();
     this.#isIdle = true;
     if (this.#cgroup === undefined) this.stop(noCgroup());
     // A running process could replace a folder with a link to the host's files while they are read or deleted.
-    const hasFiles = !this.#out.isUntouched() || !isEmpty(this.mounts["/checkpoint"]);
+    const hasFiles = this.#keepCheckpoint() || !this.#out.isUntouched();
     if (hasFiles) await this.freeze();
     this.#process.stopIfSignalled();
     if (this.#process.isEnding) return exit;
@@ -322,7 +365,7 @@ export class Container {
 
   #close(): void {
     this.#process.close();
-    for (const watcher of this.#watchers) watcher.close();
+    this.#watching?.[Symbol.dispose]();
     this.#peak?.close();
     this.#streams?.destroy();
     this.#channel?.destroy();
@@ -352,30 +395,34 @@ export class Container {
   }
 
   /** Reads the container's counters, and stops it at a limit. */
-  #observe(): void {
+  #enforceLimits(): void {
     if (this.#process.pid === undefined || this.#process.hasExited) return;
     if (this.#cgroup === undefined) {
       this.#cgroup = this.#launch?.cgroup(this.#process.pid);
-      this.#watchers = this.#cgroup?.watch(() => this.#observe()) ?? [];
+      this.#watching = this.#cgroup?.watch(() => this.#observe());
       this.#peak = this.#cgroup && new PeakMemory(this.#cgroup);
     }
     this.#enforceCpuShare();
-    if (!this.#isIdle) {
-      this.#peak?.sample();
-      this.#streams?.pollLog();
-    }
-    this.cpuSeconds = this.#cgroup?.cpuSeconds() || this.cpuSeconds;
+    if (!this.#isIdle) this.#peak?.sample();
     const exceeded = this.#cgroup?.exceeded();
     if (exceeded === "host")
       this.stop(new HostFailure("host-memory", "The machine ran out of memory and killed a task."));
     else if (exceeded !== undefined) this.#exceed(exceeded);
     if (this.#exceededByOutput !== undefined) this.#exceed(this.#exceededByOutput);
-    if (!this.#process.isAlive) {
-      this.#clock.stop();
-      this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
-    }
+    if (this.#clock.isRunning && this.#clock.seconds > this.limits.seconds) this.#exceed("time");
+  }
+
+  /** Enforces the limits, and follows the log, the saves and the files. */
+  #observe(): void {
+    if (this.#process.pid === undefined || this.#process.hasExited) return;
+    const { isAlive } = this.#process;
+    if (!isAlive) this.#clock.stop();
+    if (!this.#isIdle) this.#streams?.pollLog();
+    this.#enforceLimits();
+    this.#readCpuSeconds();
+    if (!isAlive) this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
     if (this.#clock.isRunning) {
-      if (this.#clock.seconds > this.limits.seconds) this.#exceed("time");
+      if (this.#clock.seconds > BRIEF_SECONDS) this.#placeCheckpoint();
       if (this.#cgroup !== undefined) this.#saves?.poll();
       else if (this.#clock.seconds > this.#earlierSeconds + NO_CGROUP_SECONDS) this.stop(noCgroup());
     } else if (this.#process.isPaused || !this.#isIdle) return;
@@ -383,6 +430,11 @@ export class Container {
       (isExceeded) => isExceeded && this.#exceed("disk"),
       (error: Error) => this.stop(error),
     );
+  }
+
+  /** The counter vanishes with the container. */
+  #readCpuSeconds(): void {
+    this.#cpuSeconds = this.#cgroup?.cpuSeconds() || this.#cpuSeconds;
   }
 
   #enforceCpuShare(): void {
@@ -402,16 +454,11 @@ export class Container {
     this.stop({ kind: "exceeded", limit });
   }
 
-  async #isOverDiskLimit(): Promise<boolean> {
-    // In this order, a file that is deleted meanwhile is not counted twice.
-    const deleted = this.#streams ? await deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0;
-    const spooled = this.#streams?.stdout.fileBytes ?? 0;
-    const { "/out": out, ...others } = this.mounts;
+  async #writtenBytes(): Promise<number> {
+    const others = [this.#tmp, this.#checkpoint];
     // Measuring the sent files may start a process, which takes as long as a short task.
-    const written = this.#out.isUntouched()
-      ? await usedBytes(Object.values(others))
-      : (await usedBytes([out, ...Object.values(others)])) - this.#out.copiedBytes;
-    return deleted + spooled + written > this.limits.diskBytes;
+    if (this.#out.isUntouched()) return usedBytes(others);
+    return (await usedBytes([new SmallFolder(this.#out.path), ...others])) - this.#out.copiedBytes;
   }
 
   #startClock(): void {

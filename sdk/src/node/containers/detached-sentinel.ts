@@ -1,7 +1,8 @@
-import { closeSync, readSync } from "node:fs";
+import { closeSync } from "node:fs";
 import { Socket } from "node:net";
-import type { Pipe } from "./pipes.ts";
-import { hasStopSignal, killGroup, type Sentinel, writeSentinelScript } from "./sentinel.ts";
+import type { KernelFile } from "./kernel-file.ts";
+import { type Pipe, readWaiting } from "./pipes.ts";
+import { hasStopSignal, killGroup, type Sentinel, statusOf, writeSentinelScript } from "./sentinel.ts";
 import { runInShell, shellCommand, shellVariables } from "./shell.ts";
 
 /** The descriptor on which the sentinel reports. The script must close it for every process that could outlive the sentinel. */
@@ -30,6 +31,7 @@ export class DetachedSentinel implements Sentinel {
   readonly #descriptor: number;
   readonly #socket: Socket;
   #report = "";
+  #status: KernelFile | undefined;
 
   /** Once this resolves, the caller may close the descriptors. */
   static async start({ prefix, script, cwd, env, descriptors, report }: Start): Promise<Sentinel> {
@@ -62,9 +64,9 @@ export class DetachedSentinel implements Sentinel {
   }
 
   wasSignalled(): boolean {
-    const [pid] = this.#reported();
+    const status = this.#openStatus();
     // A process that is gone may also have exited, so the report is read again afterwards.
-    const mayBeKilled = pid !== undefined && (this.#socket.destroyed || hasStopSignal(pid));
+    const mayBeKilled = this.#socket.destroyed || (status !== undefined && hasStopSignal(status));
     return mayBeKilled && this.#reported().length === 1;
   }
 
@@ -73,7 +75,17 @@ export class DetachedSentinel implements Sentinel {
     if (!this.#socket.destroyed) killGroup(pid);
   }
 
+  /** Undefined while its id is unknown. */
+  #openStatus(): KernelFile | undefined {
+    if (this.#status !== undefined || this.#socket.destroyed) return this.#status;
+    const [pid] = this.#reported();
+    this.#status = pid === undefined ? undefined : statusOf(pid);
+    this.#status?.keepOpen();
+    return this.#status;
+  }
+
   #onClose(): number | null {
+    this.#status?.close();
     const [pid, code = null] = this.#reported();
     if (pid === undefined) return NOT_STARTED;
     if (code === null) killGroup(pid);
@@ -83,11 +95,7 @@ export class DetachedSentinel implements Sentinel {
   /** The numbers that it has written so far, including those that the event loop has not delivered. */
   #reported(): number[] {
     const buffer = Buffer.alloc(32);
-    try {
-      if (!this.#socket.destroyed) this.#report += buffer.subarray(0, readSync(this.#descriptor, buffer));
-    } catch {
-      // The pipe is empty.
-    }
+    if (!this.#socket.destroyed) this.#report += buffer.subarray(0, readWaiting(this.#descriptor, buffer));
     return this.#report.match(/\d+/g)?.map(Number) ?? [];
   }
 }

@@ -3,19 +3,17 @@ import { createHash } from "node:crypto";
 import {
   chmodSync,
   createReadStream,
-  lstatSync,
   mkdirSync,
   opendirSync,
   readdirSync,
   rmdirSync,
+  statfsSync,
   statSync,
   unlinkSync,
 } from "node:fs";
-import { readdir, rmdir, stat, statfs, unlink } from "node:fs/promises";
+import { readdir, rmdir, stat, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { execute, isRoot } from "./host.ts";
-
-const FEW_FILES = 16;
 
 /** @param name In Latin-1, because its bytes need not be UTF-8. */
 export const below = (folder: string | Buffer, name: string): Buffer =>
@@ -102,33 +100,6 @@ export async function emptyFolder(path: string): Promise<void> {
   await execute("find", [path, "-mindepth", "1", "-delete"]);
 }
 
-/** The disk space of a folder with a few files, for which du would cost more than a short task. Undefined for any other. */
-function flatBytes(folder: string): number | undefined {
-  if ((entriesIn(folder, FEW_FILES + 1) ?? Infinity) > FEW_FILES) return undefined;
-  try {
-    const files = readdirSync(folder, "latin1").map((name) => lstatSync(below(folder, name)));
-    if (files.some((file) => file.isDirectory() || file.nlink > 1)) return undefined;
-    return [lstatSync(folder), ...files].reduce((sum, { blocks }) => sum + 512 * blocks, 0);
-  } catch {
-    return undefined;
-  }
-}
-
-/** The disk space that folders occupy. It follows no links. */
-export async function usedBytes(folders: readonly string[]): Promise<number> {
-  if (folders.every(isEmpty)) return 0;
-  const sizes = folders.map(flatBytes);
-  if (sizes.every((size) => size !== undefined)) return sizes.reduce((sum, size) => sum + size, 0);
-  // du fails if a file disappears meanwhile, but still prints its totals.
-  const stdout = await execute("du", ["-skc", "--", ...folders], { maxBuffer: 2 ** 26 }).then(
-    (result) => result.stdout,
-    (error: { stdout?: string }) => error.stdout ?? "",
-  );
-  const total = Number.parseInt(stdout.trimEnd().split("\n").at(-1) ?? "", 10);
-  if (Number.isNaN(total)) throw new Error(`du cannot measure ${folders.join(", ")}.`);
-  return total * 1024;
-}
-
 /** The space of deleted files that processes hold open, such as Python's temporary files, on the device of `input`. */
 export async function deletedBytes(pids: readonly string[], input: { dev: number; ino: number }): Promise<number> {
   const sizes = new Map<number, number>();
@@ -141,7 +112,7 @@ export async function deletedBytes(pids: readonly string[], input: { dev: number
   return [...sizes.values()].reduce((sum, size) => sum + size, 0);
 }
 
-export async function freeBytes(path: string): Promise<number> {
-  const { bavail, bsize } = await statfs(path);
+export function freeBytes(path: string): number {
+  const { bavail, bsize } = statfsSync(path);
   return bavail * bsize;
 }

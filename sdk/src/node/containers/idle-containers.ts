@@ -16,7 +16,7 @@ export interface Allocation {
 
 /** Containers that wait for another task, the oldest first. */
 export class IdleContainers {
-  readonly #timers = new Map<Allocation, NodeJS.Timeout[]>();
+  readonly #timers = new Map<Allocation, NodeJS.Timeout>();
   readonly #remove: (allocation: Allocation) => Promise<void>;
 
   /** @param remove Never rejects. */
@@ -29,10 +29,14 @@ export class IdleContainers {
   }
 
   add(allocation: Allocation): void {
-    this.#timers.set(allocation, [
-      setTimeout(() => allocation.container.freeze(), FREEZE_AFTER_MS),
-      setTimeout(() => this.evict((one) => one === allocation), REMOVE_AFTER_MS),
-    ]);
+    const freeze = (): void => {
+      void allocation.container.freeze();
+      this.#timers.set(
+        allocation,
+        setTimeout(() => this.evict((one) => one === allocation), REMOVE_AFTER_MS - FREEZE_AFTER_MS),
+      );
+    };
+    this.#timers.set(allocation, setTimeout(freeze, FREEZE_AFTER_MS));
   }
 
   /** The one that was used last, so that surplus containers expire. */
@@ -59,7 +63,7 @@ export class IdleContainers {
   }
 
   #forget(allocation: Allocation): void {
-    for (const timer of this.#timers.get(allocation) ?? []) clearTimeout(timer);
+    clearTimeout(this.#timers.get(allocation));
     this.#timers.delete(allocation);
   }
 }

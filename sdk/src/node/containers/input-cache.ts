@@ -97,7 +97,7 @@ export class InputCache {
   async makeRoom(bytes: number): Promise<void> {
     if (this.#entries.size === 0) return;
     await this.#evicting(async () => {
-      const lacking = bytes + SPARE_BYTES - (await freeBytes(this.#folder));
+      const lacking = bytes + SPARE_BYTES - freeBytes(this.#folder);
       let excess = Math.max(lacking, totalSize([...this.#entries.values()]) - this.maxBytes);
       for (const entry of this.#entries.values()) {
         if (excess <= 0) break;
@@ -144,7 +144,7 @@ export class InputCache {
 
   async #requireRoom(missing: readonly Entry[]): Promise<void> {
     const needed = totalSize(missing.filter(({ folder }) => !existsSync(folder))) + MIN_FREE_BYTES;
-    const free = await freeBytes(this.#folder);
+    const free = freeBytes(this.#folder);
     if (free >= needed) return;
     const message = `The disk is full: a task's input files need ${megabytes(needed)}, and ${megabytes(free)} are free.`;
     throw new HostFailure("host-broken", message);

@@ -1,4 +1,14 @@
-import { closeSync, constants, fstatSync, ftruncateSync, lstatSync, openSync, readSync, unlinkSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  fstatSync,
+  ftruncateSync,
+  lstatSync,
+  openSync,
+  readSync,
+  type Stats,
+  unlinkSync,
+} from "node:fs";
 import { join } from "node:path";
 import type { Execution } from "../../runtimes/runtime.ts";
 
@@ -26,19 +36,20 @@ export class LogFile {
     try {
       const stats = lstatSync(this.#path, { throwIfNoEntry: false });
       if (!stats?.isFile() || stats.size === this.#position) return;
-      const isComplete = (stats.mode & constants.S_IWUSR) === 0;
-      if (isComplete || !ifComplete) this.#readNew(!isComplete && stats.size > CUT.atBytes);
+      if (isComplete(stats) || !ifComplete) this.#readNew(!isComplete(stats) && stats.size > CUT.atBytes);
     } catch {
       // The task may delete or replace it at any time.
     }
   }
 
-  /** So that the container's next task does not repeat it. */
-  remove(): void {
+  /** So that the container's next task does not repeat it. An empty file that can be written stays, which saves creating one. */
+  clear(): void {
     try {
-      unlinkSync(this.#path);
+      const stats = lstatSync(this.#path, { throwIfNoEntry: false });
+      const isClear = stats === undefined || (stats.isFile() && stats.size === 0 && !isComplete(stats));
+      if (!isClear) unlinkSync(this.#path);
     } catch {
-      // Most tasks have none.
+      // The task may delete or replace it at any time.
     }
     this.#position = 0;
   }
@@ -62,6 +73,8 @@ export class LogFile {
     }
   }
 }
+
+const isComplete = ({ mode }: Stats): boolean => (mode & constants.S_IWUSR) === 0;
 
 function readRange(file: number, start: number, end: number): Uint8Array {
   const buffer = Buffer.alloc(end - start);

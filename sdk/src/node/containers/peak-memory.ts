@@ -1,6 +1,8 @@
 import { closeSync, openSync, readSync, writeSync } from "node:fs";
 import type { Cgroup } from "./cgroup.ts";
 
+const scratch = Buffer.alloc(32);
+
 /**
  * The most memory that one task has used, without the file cache, which the kernel gives up before it kills a task. The kernel's
  * high-water mark shows what happened between two samples, but includes that cache and the container's earlier tasks.
@@ -44,9 +46,8 @@ export class PeakMemory {
   /** NaN if there is none. */
   #mark(): number {
     const descriptor = this.#descriptor;
-    const buffer = Buffer.alloc(32);
-    if (descriptor !== undefined) attempt(() => readSync(descriptor, buffer, { position: 0 }));
-    return Number.parseInt(buffer.toString(), 10);
+    const length = descriptor === undefined ? 0 : attempt(() => readSync(descriptor, scratch, 0, scratch.length, 0));
+    return Number.parseInt(scratch.toString("latin1", 0, length ?? 0), 10);
   }
 }
 

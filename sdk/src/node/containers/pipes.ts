@@ -1,6 +1,6 @@
 // Node cannot create a pipe, and starting mkfifo is expensive beside a short task. So one call serves several containers.
 import { randomUUID } from "node:crypto";
-import { closeSync, constants, openSync, unlinkSync } from "node:fs";
+import { closeSync, constants, openSync, readSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { execute } from "./host.ts";
 import { runInShell, shellCommand, shellVariables } from "./shell.ts";
@@ -42,6 +42,21 @@ async function addSpare(folder: string): Promise<void> {
     const reader = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
     spare.push({ reader, writer: openSync(path, constants.O_WRONLY) });
     unlinkSync(path);
+  }
+}
+
+/** Reads what a pipe holds now. @returns The number of bytes. */
+export function readWaiting(reader: number, buffer: Buffer): number {
+  // Node reports an empty pipe with an error, whose stack would cost more than the call.
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return readSync(reader, buffer, 0, buffer.length, null);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EAGAIN") return 0;
+    throw error;
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
   }
 }
 

@@ -101,6 +101,8 @@ export class ContainerRuntime implements Runtime {
   /** What {@link close} waits for. */
   readonly #pending = new Set<Promise<unknown>>();
   readonly #closing = new AbortController();
+  /** Tasks often share a signal, and combining one takes long. */
+  readonly #combined = new WeakMap<AbortSignal, AbortSignal>();
   readonly #sweeper: NodeJS.Timeout;
   /** Set once the self-test has passed with it. */
   #launcher: CrunLauncher | undefined;
@@ -183,7 +185,7 @@ export class ContainerRuntime implements Runtime {
     }
     const { mounts = [] } = program;
     await this.#track(this.#mounts.find(mounts));
-    const signal = AbortSignal.any([this.#closing.signal, ...(options.signal ? [options.signal] : [])]);
+    const signal = this.#orClosing(options.signal);
     signal.throwIfAborted();
     const fetching = { ...options, signal };
     const image = await this.#track(
@@ -216,7 +218,7 @@ export class ContainerRuntime implements Runtime {
         task.key === undefined ? undefined : join(this.#directory, "checkpoints", checkpointName(task.key, id));
       const { storage, providers, requester = "" } = options;
       const { diskBytes, config } = program;
-      const signal = AbortSignal.any([this.#closing.signal, ...(task.signal ? [task.signal] : [])]);
+      const signal = this.#orClosing(task.signal);
       const request = { storage, providers, requester, diskBytes, signal };
       if (spec.files === undefined) await this.#inputs.makeRoom(diskBytes);
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
@@ -332,6 +334,12 @@ export class ContainerRuntime implements Runtime {
     }
   }
 
+  /** A signal that also aborts when the runtime is closed. */
+  #orClosing(signal: AbortSignal | undefined): AbortSignal {
+    if (signal === undefined) return this.#closing.signal;
+    return this.#combined.getOrInsertComputed(signal, () => AbortSignal.any([this.#closing.signal, signal]));
+  }
+
   #track<T>(work: Promise<T>): Promise<T> {
     const forget = (): boolean => this.#pending.delete(work);
     this.#pending.add(work);
@@ -355,14 +363,16 @@ export class ContainerRuntime implements Runtime {
       let signals = 0;
       let hadSignalCode = false;
       for (let isFirst = true; ; isFirst = false) {
-        if (checkpoint !== undefined) await touch(checkpoint);
-        const mayReuse = isFirst && spec.reuse !== undefined && saving?.exists !== true;
+        task.signal?.throwIfAborted();
+        const isKnown = saving?.exists === true;
+        if (isKnown) await touch(saving.claimFolder());
+        const mayReuse = isFirst && spec.reuse !== undefined && !isKnown;
         // This only waits for the end of a pause: an idle container has its GPUs.
-        if (mayReuse) await this.#admission.enter({ ...resources, gpus: 0 }, task.signal);
+        if (mayReuse && this.#admission.isPaused) await this.#admission.enter({ ...resources, gpus: 0 }, task.signal);
         const idle = mayReuse ? this.#idle.take(scope, spec.limits) : undefined;
         const allocation = idle ?? (await this.#allocate({ ...spec, checkpoint }, resources, scope, task.signal));
         if (!isFirst) task.onLog?.(RESTART_NOTE);
-        const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task, saving);
+        const result = await this.#attempt(allocation, idle && spec, task, saving);
         if (result === undefined) continue;
         if (result === "signalled") {
           if (++signals >= MAX_SIGNALS) throw new HostFailure("host-killed", `A task was killed ${signals} times.`);
@@ -425,7 +435,7 @@ export class ContainerRuntime implements Runtime {
       result = await taskResult({ ...run, ending }, container.limits, task);
       this.hasRunOutOfDisk = false;
       if ((result.kind === "trapped" && !hasStoredOutput(result)) || isSignalCode(result.code)) interrupt();
-      if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
+      if (container.isWaiting) await container.forgetTask().catch(interrupt);
       return result;
     } catch (error) {
       this.hasRunOutOfDisk = error instanceof DiskFull || describeError(error).code === "DISK_FULL";
@@ -437,7 +447,7 @@ export class ContainerRuntime implements Runtime {
       this.#shareThreads();
       if (hasGpus(allocation) && this.#admission.needsGpus) interrupt();
       if (this.#admission.withholdsAny(allocation.gpus)) interrupt();
-      if (result !== undefined && container.canRun(container.limits)) this.#idle.add(allocation);
+      if (result !== undefined && container.isWaiting) this.#idle.add(allocation);
       else if (result !== undefined && container.hasExited) void this.#remove(allocation);
       // The container may still be writing to its checkpoint.
       else await this.#remove(allocation);

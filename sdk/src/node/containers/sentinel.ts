@@ -1,9 +1,10 @@
 // A task can survive a signal and exit with 0, but the shell that waits for its container cannot. So the death of
 // that shell, the sentinel, shows a signal that was sent to the container's scope, the user or the whole machine.
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
+import { KernelFile } from "./kernel-file.ts";
 
 const { SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGTERM } = constants.signals;
 /** The signals with which people and the system end processes. */
@@ -45,7 +46,7 @@ export function asSentinel(child: ChildProcess): Sentinel {
         reject(error);
       });
     }),
-    wasSignalled: () => child.signalCode !== null || (child.exitCode === null && hasStopSignal(child.pid)),
+    wasSignalled: () => child.signalCode !== null || (child.exitCode === null && hasStopSignal(statusOf(child.pid))),
     kill: () => child.kill("SIGKILL"),
   };
 }
@@ -58,13 +59,13 @@ export function killGroup(leader: number | undefined): void {
   }
 }
 
+export const statusOf = (pid: number | undefined): KernelFile => new KernelFile(`/proc/${pid}/status`);
+
 /** The kernel lists a fatal signal as pending from the moment it is sent until the process is reaped. */
-export function hasStopSignal(pid: number | undefined): boolean {
-  try {
-    const pending = BigInt(`0x${/^ShdPnd:\s*(\w+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0}`);
-    return STOP_SIGNALS.some((signal) => (pending >> BigInt(signal - 1)) & 1n);
-  } catch {
-    // It has just been reaped, and its exit event is still to come.
-    return true;
-  }
+export function hasStopSignal(status: KernelFile): boolean {
+  const text = status.read();
+  // It has just been reaped, and its exit event is still to come.
+  if (text === "") return true;
+  const pending = BigInt(`0x${/^ShdPnd:\s*(\w+)/m.exec(text)?.[1] ?? 0}`);
+  return pending !== 0n && STOP_SIGNALS.some((signal) => (pending >> BigInt(signal - 1)) & 1n);
 }

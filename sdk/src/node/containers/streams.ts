@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync, type Stats, unlinkSync } from "node:fs";
+import { closeSync, fstatSync, openSync, type Stats, unlinkSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { WarningScanner } from "../../logs/warnings.ts";
@@ -6,7 +6,7 @@ import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
 import type { OutputLimits } from "./output-spool.ts";
 import { OutputSpool } from "./output-spool.ts";
-import { type Pipe, takePipes } from "./pipes.ts";
+import { type Pipe, readWaiting, takePipes } from "./pipes.ts";
 
 const MAX_LOG_BYTES = 65_536;
 /** The most that an unprivileged process can make a pipe hold. */
@@ -84,15 +84,20 @@ export class Streams {
   }
 
   #pipe({ reader: fd, writer }: Pipe, onData: (chunk: Buffer) => void): number {
-    const reader = new Socket({ fd, writable: false }).on("data", onData).on("error", (error) => {
+    const deliver = (length: number): boolean => {
+      if (length > 0) onData(Buffer.from(scratch.subarray(0, length)));
+      return true;
+    };
+    const reader = new Socket({ fd, writable: false, onread: { buffer: scratch, callback: deliver } });
+    reader.on("error", (error) => {
       this.#error = error;
     });
     this.#readers.push(reader);
     this.#drains.push(() => {
       try {
-        if (!reader.destroyed) onData(Buffer.from(scratch.subarray(0, readSync(fd, scratch))));
+        if (!reader.destroyed) deliver(readWaiting(fd, scratch));
       } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== "EAGAIN") this.#error = error as Error;
+        this.#error = error as Error;
       }
     });
     this.#closed.push(new Promise((resolve) => reader.once("close", resolve)));
@@ -119,14 +124,25 @@ export class Streams {
     return this.stdout;
   }
 
-  /** Discards what has been written so far. */
-  reset(limits: OutputLimits, onLog?: LogSink): void {
-    this.onLog = undefined;
+  /** Begins another task, and discards what has been written so far. */
+  restart(limits: OutputLimits, onLog: LogSink | undefined): void {
     for (const drain of this.#drains) drain();
-    this.#logFile.remove();
+    this.#logFile.clear();
+    this.#reset(limits);
     this.onLog = onLog;
+  }
+
+  /** Discards the outputs of the task that has ended. */
+  forgetTask(): void {
+    this.onLog = undefined;
+    if (this.log.length > 0) this.#logFile.clear();
+    this.#reset({ outputBytes: 0 });
+  }
+
+  #reset(limits: OutputLimits): void {
     this.stdout.remove();
     this.stdout = new OutputSpool(this.#spoolPath, limits);
+    if (this.log.length === 0) return;
     this.log = Buffer.alloc(0);
     this.failures = new WarningScanner("failures");
   }

@@ -30,6 +30,7 @@ export class Supervisor {
   readonly #container: Supervised;
   #sentinel: Sentinel | undefined;
   #failedAttempts = 0;
+  #isSwitching = false;
   #onSettled: (() => void)[] = [];
   #wake: () => void = () => undefined;
 
@@ -70,7 +71,7 @@ export class Supervisor {
       onPoll();
       if (this.stopReason !== undefined) await this.#kill(launch, sentinel);
       else if (wantsPause() !== this.isPaused && this.pid !== undefined) await this.#switchPause(launch);
-      if (this.stopReason === undefined && wantsPause() === this.isPaused) this.#settle();
+      if (this.#isSettled) this.#settle();
       await this.#nextPoll();
     }
     return status;
@@ -99,6 +100,7 @@ export class Supervisor {
 
   /** Resolves once the container is paused or running as it is wanted, or has ended. */
   settled(): Promise<void> {
+    if (this.#isSettled) return Promise.resolve();
     this.#wake();
     return this.hasExited ? Promise.resolve() : new Promise((resolve) => this.#onSettled.push(resolve));
   }
@@ -106,6 +108,10 @@ export class Supervisor {
   close(): void {
     this.hasExited = true;
     this.#settle();
+  }
+
+  get #isSettled(): boolean {
+    return !this.#isSwitching && this.stopReason === undefined && this.#container.wantsPause() === this.isPaused;
   }
 
   #nextPoll(): Promise<void> {
@@ -123,11 +129,14 @@ export class Supervisor {
 
   async #switchPause(launch: Launch): Promise<void> {
     const pauses = this.#container.wantsPause();
+    this.#isSwitching = true;
     try {
       await launch.setPaused(pauses);
     } catch {
       if (this.isAlive && ++this.#failedAttempts >= MAX_ATTEMPTS) this.stop(INTERRUPTED);
       return;
+    } finally {
+      this.#isSwitching = false;
     }
     this.#failedAttempts = 0;
     this.isPaused = pauses;

@@ -1,6 +1,6 @@
 // How a running container gets further tasks: docs/design/containers.md, "Reuse".
 import { constants, openSync } from "node:fs";
-import { chmod, mkdir, rm } from "node:fs/promises";
+import { chmod, mkdir, unlink } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
@@ -12,6 +12,10 @@ export const REUSE_VARIABLE = "CONUN_REUSE";
 export const CHANNEL_FOLDER = "/run/conun";
 /** The exit code of a container that was killed from outside. A task can also end with it, as a shell does whose child was killed. */
 export const KILLED: number = 128 + 9;
+/** A container that sends this byte after an exit code takes a small input in its next request. */
+export const TAKES_INLINE_INPUT = 1;
+/** Creating and deleting a file on disk costs more than a short task. */
+const INLINE_INPUT_BYTES = 32_768;
 
 /** What differs between the tasks of a program, besides standard input. */
 export interface TaskRequest {
@@ -23,13 +27,18 @@ export class TaskChannel {
   readonly folder: string;
   readonly #requests: Socket;
   readonly #replies: Socket;
+  #onReply: ((code: number | undefined) => void) | undefined;
+  #takesInlineInput = false;
+  #hasInputFile = false;
 
   private constructor(folder: string, onError: (error: Error) => void) {
     // With both ends open here, neither side waits for the other to open a pipe.
     const open = (name: string): number => openSync(join(folder, name), constants.O_RDWR | constants.O_NONBLOCK);
     this.folder = folder;
     this.#requests = new Socket({ fd: open("requests"), readable: false }).on("error", onError);
-    this.#replies = new Socket({ fd: open("replies"), writable: false }).on("error", onError);
+    const buffer = Buffer.alloc(64);
+    const onread = { buffer, callback: (length: number) => this.#receive(buffer.subarray(0, length)) };
+    this.#replies = new Socket({ fd: open("replies"), writable: false, onread }).on("error", onError);
   }
 
   static async create(folder: string, onError: (error: Error) => void): Promise<TaskChannel> {
@@ -45,26 +54,38 @@ export class TaskChannel {
   }
 
   async send(request: TaskRequest, stdin: Uint8Array | string): Promise<void> {
-    await writeStdin(join(this.folder, "stdin"), stdin);
-    this.#requests.write(`${JSON.stringify(request)}\n`);
+    const isInline = this.#takesInlineInput && typeof stdin !== "string" && stdin.length <= INLINE_INPUT_BYTES;
+    this.#hasInputFile = !isInline;
+    if (!isInline) await writeStdin(join(this.folder, "stdin"), stdin);
+    const input = isInline ? Buffer.from(stdin).toString("base64") : undefined;
+    this.#requests.write(`${JSON.stringify({ ...request, input })}\n`);
   }
 
   async forgetTask(): Promise<void> {
-    await rm(join(this.folder, "stdin"), { force: true });
+    if (this.#hasInputFile) await unlink(join(this.folder, "stdin"));
   }
 
-  /** The exit code of the running task. It never comes if the container ends with the task. */
-  reply(): Promise<number> {
+  /** The exit code of the running task, or undefined if the container ends with the task. */
+  async reply(): Promise<number | undefined> {
+    if (this.#replies.destroyed) return undefined;
+    this.#replies.resume();
     return new Promise((resolve) => {
-      this.#replies.resume().once("data", (chunk: Buffer) => {
-        this.#replies.pause();
-        resolve(chunk.readUInt8(0));
-      });
+      this.#onReply = resolve;
     });
   }
 
   destroy(): void {
     this.#requests.destroy();
     this.#replies.destroy();
+    this.#onReply?.(undefined);
+  }
+
+  /** @returns Whether to read on. A container that writes between tasks must not keep this process busy. */
+  #receive([code, feature]: Buffer): boolean {
+    if (this.#onReply === undefined) return false;
+    this.#takesInlineInput = feature === TAKES_INLINE_INPUT;
+    this.#onReply(code);
+    this.#onReply = undefined;
+    return true;
   }
 }

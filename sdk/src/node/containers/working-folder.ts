@@ -3,9 +3,10 @@ import { lstatSync, readdirSync, type Stats } from "node:fs";
 import { chmod, lstat, mkdir, realpath } from "node:fs/promises";
 import { release } from "node:os";
 import { join } from "node:path";
-import { below, entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
+import { below, haveEqualContent } from "./folders.ts";
 import { execute, isAtLeast, isRoot } from "./host.ts";
 import { CHANGES_FOLDER, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
+import { SmallFolder, usedBytes } from "./small-folder.ts";
 import { TaskLinks } from "./task-links.ts";
 import type { Volume } from "./volumes.ts";
 
@@ -28,13 +29,14 @@ export class WorkingFolder {
   readonly #isOverlay: boolean;
   /** The copied files, as they were when they last had the image's content. */
   readonly #stamps = new Map<string, string>();
-  /** The number of entries that each folder began with. */
-  readonly #counts = new Map([["", 0]]);
+  /** Each folder, with the number of entries that it began with. */
+  readonly #folders = new Map<string, { readonly folder: SmallFolder; readonly count: number }>();
 
   /** @param parent The folder of the container's files. @param inputs The one that is its /in. */
   constructor(parent: string, sent: SentFiles | undefined, inputs: string) {
     this.#inputs = inputs;
     this.path = join(parent, "out");
+    this.#noteFolder("", 0);
     this.#scratch = join(parent, "out-overlay");
     this.#hasSentFiles = sent !== undefined;
     this.#sources = sent?.folders ?? [];
@@ -65,7 +67,7 @@ export class WorkingFolder {
   isUntouched(): boolean {
     try {
       return (
-        [...this.#counts].every(([name, count]) => entriesIn(below(this.path, name), count + 1) === count) &&
+        this.#folders.values().every(({ folder, count }) => folder.names()?.length === count) &&
         [...this.#stamps].every(([name, stamp]) => stampOf(lstatSync(below(this.path, name))) === stamp)
       );
     } catch {
@@ -103,18 +105,22 @@ export class WorkingFolder {
     return undefined;
   }
 
+  #noteFolder(name: string, count: number): void {
+    this.#folders.set(name, { folder: new SmallFolder(below(this.path, name), count), count });
+  }
+
   async #copy(): Promise<void> {
     // A link that one layer has must not redirect the files of the next.
     const flags = ["-RPT", "--remove-destination", "--reflink=auto", "--preserve=mode,ownership,timestamps"];
     for (const source of this.#sources) await execute("cp", [...flags, "--", source, this.path]);
     await chmod(this.path, 0o777);
-    this.copiedBytes = await usedBytes([this.path]);
-    for (const folder of this.#counts.keys()) {
+    this.copiedBytes = await usedBytes([new SmallFolder(this.path)]);
+    for (const folder of this.#folders.keys()) {
       const names = readdirSync(below(this.path, folder), "latin1");
-      this.#counts.set(folder, names.length);
+      this.#noteFolder(folder, names.length);
       for (const name of names.map((one) => join(folder, one))) {
         const stats = lstatSync(below(this.path, name));
-        if (stats.isDirectory()) this.#counts.set(name, 0);
+        if (stats.isDirectory()) this.#noteFolder(name, 0);
         else this.#stamps.set(name, stampOf(stats));
       }
     }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { failure } from "../../errors/failure.ts";
 import type { Mirror } from "./mirrors.ts";
 import { type Following, megabytes } from "./progress.ts";
@@ -52,4 +52,4 @@ export async function download(
   }
 }
 
-export const digestOf = (bytes: Uint8Array | string): string => createHash("sha256").update(bytes).digest("hex");
+export const digestOf = (bytes: Uint8Array | string): string => hash("sha256", bytes);

@@ -39,6 +39,8 @@ export class TaskCheckpoint {
   #isUnproven = false;
   #hasFallenBack = false;
   #hasUncopiedOutput = false;
+  /** Whether it may have a folder or files on this machine. That of a brief task in a reused container has none. */
+  #isOnDisk = false;
 
   constructor(parts: TaskCheckpointParts) {
     this.#parts = parts;
@@ -49,7 +51,7 @@ export class TaskCheckpoint {
 
   /** Whether the task has to start in a new container. */
   get exists(): boolean {
-    return this.#copy !== undefined || existsSync(this.#parts.folder);
+    return this.#copy !== undefined || (this.#isOnDisk && existsSync(this.#parts.folder));
   }
 
   /** Whether the next run finds what an earlier one has saved. */
@@ -68,6 +70,12 @@ export class TaskCheckpoint {
     return this.#copy !== undefined || this.#hasUncopiedOutput;
   }
 
+  /** The path of its folder, which the caller is about to create or use. */
+  claimFolder(): string {
+    this.#isOnDisk = true;
+    return this.#parts.folder;
+  }
+
   noteUncopiedOutput(): void {
     writeFileSync(this.#uncopiedPath, "");
     this.#hasUncopiedOutput = true;
@@ -84,14 +92,17 @@ export class TaskCheckpoint {
 
   /** Finds the newest copy, here or in storage. */
   async find(): Promise<void> {
-    if (existsSync(this.#path)) this.#copy = await CopyFile.read(this.#path);
+    const hasFile = existsSync(this.#path);
+    this.#isOnDisk = hasFile || existsSync(this.#parts.folder);
+    if (hasFile) this.#copy = await CopyFile.read(this.#path);
     const after = this.#copy?.index.progress ?? -1;
     if (!(await this.#fetch(after, Number.POSITIVE_INFINITY))) this.#offer();
   }
 
   /** Prepares a container's folders and standard output for a run. */
   async restore(roots: Roots, stdout: OutputSpool): Promise<void> {
-    const { folder, key, onLog } = this.#parts;
+    const { key, onLog } = this.#parts;
+    const folder = this.claimFolder();
     const copy = this.#copy;
     this.#isUnproven = copy !== undefined;
     if (copy === undefined) {
@@ -116,7 +127,7 @@ export class TaskCheckpoint {
     const { diskBytes, folder, key } = this.#parts;
     const bytes = totalSize(saved.entries);
     if (bytes > diskBytes) throw new Error("its files and those of /out are larger than the disk limit");
-    if ((await freeBytes(folder)) < bytes + saved.stdoutBytes + 2 * MIN_FREE_BYTES) throw new Error("the disk is full");
+    if (freeBytes(folder) < bytes + saved.stdoutBytes + 2 * MIN_FREE_BYTES) throw new Error("the disk is full");
     const progress = this.#start.progress + saved.seconds - this.#start.seconds;
     const warnings = [...new Set([...this.#start.warnings, ...saved.warnings])].slice(0, MAX_WARNINGS);
     await using file = await open(this.#draftPath, "w");
@@ -140,6 +151,7 @@ export class TaskCheckpoint {
 
   /** Deletes the checkpoint from this machine. @param hasFailed Then a retry can continue from storage. */
   async remove(hasFailed: boolean): Promise<void> {
+    if (!this.#isOnDisk) return;
     const { folder, store } = this.#parts;
     if (hasFailed && this.#copy !== undefined) await store?.flush();
     for (const path of [this.#path, this.#draftPath, this.#uncopiedPath])
@@ -162,6 +174,7 @@ export class TaskCheckpoint {
   async #fetch(after: number, before: number): Promise<boolean> {
     const { name, secret, signal, store } = this.#parts;
     if (store === undefined) return false;
+    this.#isOnDisk = true;
     const request = { name: name(), secret, after, before, path: this.#draftPath, signal };
     return (await store.fetch(request)) && this.#adoptDraft();
   }
