@@ -77,6 +77,17 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
     });
   }
 
+  it("notices files in folders that it has long known as empty, and takes small and large inputs in turn", async () => {
+    const run = await load(await build("setup"));
+    // A folder's listing is kept once its last change is two seconds old.
+    const results = [await run("time.sleep(2.1)"), await run(`pass # ${"x".repeat(100_000)}`)];
+    results.push(await run('os.system("touch /out/a /tmp/b /dev/shm/c /checkpoint/d")'));
+    results.push(await run('print(*map(os.listdir, ["/out", "/tmp", "/dev/shm", "/checkpoint"]))'));
+    expect(results[2].files).to.deep.equal({ a: "" });
+    expect(results[3].stdout).to.equal("[] [] [] []\n");
+    expect(new Set(results.map(({ container }) => container)).size).to.equal(1);
+  });
+
   it("serves one requester's jobs with a kept process and no other's, within the worker's memory", async () => {
     const program = await build("process", "seen = []");
     const counts = [];

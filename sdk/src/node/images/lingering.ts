@@ -21,6 +21,11 @@ done`;
 
 /** For process 1 or its child. */
 export const AWAIT_IN_PYTHON: string = `def states_of_others():
+    try:
+        # It finds every process but process 1 and this one.
+        os.kill(-1, 0)
+    except ProcessLookupError:
+        return set()
     states = set()
     for name in os.listdir("/proc"):
         try:

@@ -30,7 +30,7 @@ def link_data_if_named():
         return
     text = " ".join(map(repr, sys.argv)).encode()
     try:
-        text += b" " + os.pread(0, SEARCHED_BYTES, 0)
+        text += b" " + os.pread(0, min(os.fstat(0).st_size, SEARCHED_BYTES), 0)
     except OSError:
         pass
     if b"data/" in text:
@@ -75,25 +75,24 @@ def before_opening(event, args):
 /** Process 1 ignores the signals that would end any other, so the script continues in a child. */
 const LEAVING = `def wait_for(child):
     """Returns its exit code, or the negative number of the signal that ended it. Other children are collected too."""
-    import signal
-    stopping = {signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM}
+    stopping = {_signal.SIGHUP, _signal.SIGINT, _signal.SIGQUIT, _signal.SIGTERM}
 
     def check(received):
         # A sender outside the container has no id here. The script may have got the signal too, and may hide that.
         if received.si_signo in stopping and received.si_pid == 0:
             os._exit(${KILLED})
 
-    mask = signal.pthread_sigmask(signal.SIG_BLOCK, {*stopping, signal.SIGCHLD})
+    mask = _signal.pthread_sigmask(_signal.SIG_BLOCK, {*stopping, _signal.SIGCHLD})
     ended = None
     while ended != child:
         ended, status = os.waitpid(-1, os.WNOHANG)
         if ended == 0:
-            check(signal.sigwaitinfo({*stopping, signal.SIGCHLD}))
+            check(_signal.sigwaitinfo({*stopping, _signal.SIGCHLD}))
     if os.WIFEXITED(status):
         await_others()
-    while signal.sigpending() & stopping:
-        check(signal.sigwaitinfo(stopping))
-    signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+    while _signal.sigpending() & stopping:
+        check(_signal.sigwaitinfo(stopping))
+    _signal.pthread_sigmask(_signal.SIG_SETMASK, mask)
     return -os.WTERMSIG(status) if os.WIFSIGNALED(status) else os.WEXITSTATUS(status)
 
 

@@ -8,6 +8,7 @@ MANY_FILES = 10_000
 # Longer than a tick of any file system's clock.
 TICK_SECONDS = 2
 HAS_OVERLAY = os.path.isdir("${CHANGES_FOLDER}")
+listings = {}
 
 
 class CannotRestore(Exception):
@@ -26,15 +27,33 @@ def original_of(path):
     return original if path.startswith("/out/") and os.path.lexists(original) else None
 
 
+def names_in(folder):
+    """It is listed again only if its change time has moved, which a task cannot set back."""
+    try:
+        status = os.lstat(folder)
+    except OSError:
+        return []
+    stamp = status.st_ino, status.st_ctime_ns
+    known, names = listings.get(folder, (None, []))
+    if stamp != known:
+        # A second change within the same tick would leave the time as it is.
+        is_settled = status.st_ctime < time.time() - TICK_SECONDS
+        names = os.listdir(folder) if stat.S_ISDIR(status.st_mode) else []
+        listings[folder] = stamp if is_settled else None, names
+    return names
+
+
 def entries_in(folder):
     """Paths with their status. Of an overlay, which may be huge, only those that tasks have touched."""
     is_overlaid = HAS_OVERLAY and f"{folder}/".startswith("/out/")
     listed = "${CHANGES_FOLDER}" + folder.removeprefix("/out") if is_overlaid else folder
-    for name in os.listdir(listed) if os.path.isdir(listed) else []:
+    for name in names_in(listed):
         path = f"{folder}/{name}"
-        if not os.path.lexists(path):
-            raise CannotRestore()
-        yield path, os.lstat(path)
+        try:
+            status = os.lstat(path)
+        except OSError:
+            raise CannotRestore() from None
+        yield path, status
 
 
 class Snapshot:
@@ -76,7 +95,7 @@ class Snapshot:
         self._stamps[path] = stamp_of(os.lstat(path))
 
     def restore(self):
-        pending = list(self._folders)
+        pending, intact = list(self._folders), set()
         for folder in pending:
             for path, status in list(entries_in(folder)):
                 is_folder = stat.S_ISDIR(status.st_mode)
@@ -89,8 +108,10 @@ class Snapshot:
                     (shutil.rmtree if is_folder else os.unlink)(path)
                 elif is_folder:
                     pending.append(path)
+                else:
+                    intact.add(path)
         for path, (mode, content) in self._contents.items():
-            if not os.path.lexists(path):
+            if path not in intact and not os.path.lexists(path):
                 create(path, mode, content)
                 self._stamp(path)
 
@@ -109,11 +130,17 @@ def create(path, mode, content):
 
 
 def are_many(folders):
-    counts = (1 + len(names) for folder in folders for _, _, names in os.walk(folder))
     try:
-        return any(total > MANY_FILES for total in itertools.accumulate(counts))
-    except RecursionError:
+        paths = [f"{folder}/{name}" for folder in folders for name in names_in(folder)]
+        inner = (path for path in paths if stat.S_ISDIR(os.lstat(path).st_mode))
+        counts = (1 + len(names) for folder in inner for _, _, names in os.walk(folder))
+        return any(total > MANY_FILES for total in itertools.accumulate(counts, initial=len(paths)))
+    except (OSError, RecursionError):
         return True
+
+
+def has_results():
+    return bool(names_in("/out") or names_in("/checkpoint"))
 
 
 def remove_data_links():

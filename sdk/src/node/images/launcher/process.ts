@@ -82,7 +82,7 @@ def awaited():
 def has_busy_pool():
     """Whether a thread pool still has work, for which Python's exit would wait."""
     pooled = getattr(sys.modules.get("concurrent.futures.thread"), "_threads_queues", {})
-    frames = sys._current_frames()
+    frames = sys._current_frames() if pooled else {}
     for thread, queue in list(pooled.items()):
         frame = frames.get(thread.ident)
         if frame and not queue.empty():

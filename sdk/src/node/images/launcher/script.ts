@@ -117,12 +117,12 @@ class Script:
             self._printed = printed.read()
 
     def assign(self, args, seed, stdin):
-        """Replaces the task."""
+        """Replaces the task. stdin: a descriptor, which is closed."""
         if self._fixed_command is not None and args != self._command[1:]:
             raise ValueError("The setup has read other arguments.")
         sys.argv[:] = self._arguments[:] = self._fixed_command or [self._command[0], *args]
         os.environ["CONUN_SEED"] = seed
-        process.move(os.open(stdin, os.O_RDONLY), 0)
+        process.move(stdin, 0)
         if sys.stdin.closed:
             sys.stdin = open(0, encoding=sys.stdin.encoding, errors=sys.stdin.errors, newline="\\n", closefd=False)
         # Only a seek from the end discards what has been buffered.
@@ -131,8 +131,9 @@ class Script:
 
     def run(self):
         """Returns the task's exit code."""
-        with open(1, "wb", closefd=False) as stdout:
-            stdout.write(self._printed)
+        if self._printed:
+            with open(1, "wb", closefd=False) as stdout:
+                stdout.write(self._printed)
         try:
             exec(self._task, vars(sys.modules["__main__"]))
         except SystemExit as ending:

@@ -1,7 +1,7 @@
-import { CHANNEL_FOLDER, KILLED, REUSE_VARIABLE } from "../../containers/task-channel.ts";
+import { CHANNEL_FOLDER, KILLED, REUSE_VARIABLE, TAKES_INLINE_INPUT } from "../../containers/task-channel.ts";
 
 /** Takes tasks from the worker. Where reuse could change a result, the container ends with its first task. */
-export const SERVER: string = `import json, os, sys
+export const SERVER: string = `import binascii, json, os, sys
 
 import sitecustomize
 
@@ -12,6 +12,7 @@ CHANNEL = "${CHANNEL_FOLDER}"
 FOLDERS = ["/out", "/tmp", "/dev/shm"]
 # With this exit code, the worker runs the task again in a new container.
 RUN_AGAIN = ${KILLED}
+READ_BYTES = 65_536
 
 
 def main():
@@ -73,34 +74,47 @@ def serve(script, forks):
     own_id = os.getpid()
     if forks:
         ending.freeze()
+    request = None
     while True:
-        if not forks:
+        if forks and (child := os.fork()):
+            code = wait_for(child)
+        else:
+            # A fork does this itself: after every fork, each page that the parent writes to costs a fault.
+            if request is not None:
+                begin(script, request, folder, offsets)
             script.generators.reseed()
+            if forks:
+                ending.finalize_at_exit()
+                return script.run()
             awaited = process.awaited()
             handlers = len(ending.exit_handlers)
             code = script.run()
             is_busy = not process.awaited() <= awaited or process.has_busy_pool()
-            is_complete = script.flush() and not (is_busy or process.holds_results() or ending.exit_handlers[handlers:])
+            is_writing = files.has_results() and process.holds_results()
+            is_complete = script.flush() and not (is_busy or is_writing or ending.exit_handlers[handlers:])
             # Some errors leave a GPU unusable for the rest of the process.
             if os.getpid() != own_id or not is_complete or (code and process.holds_device()):
                 return code
             warn_of_kept_state(script)
-        elif child := os.fork():
-            code = wait_for(child)
-        else:
-            ending.finalize_at_exit()
-            script.generators.reseed()
-            return script.run()
         files.remove_data_links()
         try:
-            script.assign(**exchange(code), stdin=f"{CHANNEL}/stdin")
+            request = exchange(code)
             snapshot.restore()
-            sitecustomize.link_data_if_named()
-            os.chdir(folder)
-            for descriptor, offset in offsets.items():
-                os.lseek(descriptor, offset, os.SEEK_SET)
         except BaseException:
             os._exit(RUN_AGAIN)
+
+
+def begin(script, line, folder, offsets):
+    """Gives this process the task of a request."""
+    try:
+        request = json.loads(line.decode())
+        script.assign(request["args"], request["seed"], open_input(request))
+        sitecustomize.link_data_if_named()
+        os.chdir(folder)
+        for descriptor, offset in offsets.items():
+            os.lseek(descriptor, offset, os.SEEK_SET)
+    except BaseException:
+        os._exit(RUN_AGAIN)
 
 
 def warn_of_kept_state(script):
@@ -121,9 +135,24 @@ def wait_for(child):
 
 
 def exchange(code):
-    """Reports a task's end, and waits for the next one."""
-    with open(f"{CHANNEL}/replies", "wb") as replies:
-        replies.write(bytes([code]))
-    with open(f"{CHANNEL}/requests", "rb") as requests:
-        return json.loads(requests.readline())
+    """Reports a task's end, and returns the request for the next one."""
+    replies = os.open(f"{CHANNEL}/replies", os.O_WRONLY)
+    os.write(replies, bytes([code, ${TAKES_INLINE_INPUT}]))
+    os.close(replies)
+    requests, line = os.open(f"{CHANNEL}/requests", os.O_RDONLY), b""
+    while not line.endswith(b"\\n") and (part := os.read(requests, READ_BYTES)):
+        line += part
+    os.close(requests)
+    return line
+
+
+def open_input(request):
+    """A descriptor of the task's input, which is always a file."""
+    if "input" not in request:
+        return os.open(f"{CHANNEL}/stdin", os.O_RDONLY)
+    content = binascii.a2b_base64(request["input"])
+    file = os.open("/dev/shm", os.O_TMPFILE | os.O_RDWR, 0o444)
+    if os.pwrite(file, content, 0) < len(content):
+        raise OSError("/dev/shm is full.")
+    return file
 `;
