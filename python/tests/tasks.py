@@ -25,7 +25,8 @@ def outputs_of(parcel, allow_pickle=False, has_sections=True):
             with open(f"{folder}/stdin") as file:
                 tasks.append(subprocess.run([sys.executable, script], stdin=file, capture_output=True, env=environment))
     # As a worker does after a native task.
-    Path("/tmp/.conun-stderr").unlink(missing_ok=True)
+    for name in "stdout", "stderr":
+        Path(f"/tmp/.conun-{name}").unlink(missing_ok=True)
     return [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]
 
 

@@ -18,6 +18,7 @@ import conun
 from conun.options import JobOptions
 from conun.parcel import Parcel
 from conun.receiving import answer_of
+from conun.remote.descriptors import open_empty
 
 
 def thirds():
@@ -119,6 +120,14 @@ class Native(unittest.TestCase):
         expected = numpy.arange(3, dtype="float32").reshape(1, -1) / 3
         numpy.testing.assert_array_equal(array, expected, strict=True)
         self.assertEqual((type(scalar), scalar), (numpy.float64, 0.5))
+
+    def test_a_file_for_output_serves_another_task_only_if_it_is_empty_and_nothing_has_it_open(self):
+        path = f"{self.enterContext(tempfile.TemporaryDirectory())}/output"
+        with open(open_empty(path), "w") as earlier, open(open_empty(path), "w") as later:
+            self.assertFalse(os.path.sameopenfile(earlier.fileno(), later.fileno()))
+            later.write("text")
+        with open(open_empty(path)) as latest:
+            self.assertEqual(latest.read(), "")
 
     def test_a_task_gets_its_own_files_and_those_of_the_function(self):
         here = Path(__file__).parent

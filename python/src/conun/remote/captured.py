@@ -1,6 +1,5 @@
 """Loads the calls of an executor or of joblib. Each is a pickle that refers to the objects of another, its context."""
 
-import functools
 import io
 from typing import Any
 
@@ -44,6 +43,7 @@ class Runner(Loader):
     def __init__(self, common: bytes, usual: Pieces | None) -> None:
         self._common, self._usual = common, usual
         self._context: Pieces | None = None
+        self._copied_memo: dict[int, Any] | None = None
 
     def preload(self) -> None:
         if self._usual:
@@ -85,8 +85,14 @@ class Runner(Loader):
         settings, self._generators = unpickler.load()
         for apply, *setting in settings:
             apply(*setting)
-        self._memo = functools.cache(unpickler.memo.copy)
+        self._entered, self._copied_memo = unpickler, None
         self._context = context
+
+    def _memo(self) -> dict[int, Any]:
+        """The context's objects. Few calls need them."""
+        if self._copied_memo is None:
+            self._copied_memo = self._entered.memo.copy()
+        return self._copied_memo
 
     def _forget_classes(self) -> None:
         forget_classes()

@@ -1,8 +1,11 @@
 """Makes code of a function that has travelled as text."""
 
+import functools
 from types import CodeType
 
 
+# A kept process gets the same functions with each task.
+@functools.lru_cache(maxsize=256)
 def compiled(source: str, path: tuple[str, ...], file: str, line: int, flags: int) -> CodeType:
     """path: the names of what it is wrapped in, and its own."""
     code = compile(source, file, "exec", flags)

@@ -5,14 +5,18 @@ It uses files: a library that holds the interpreter's lock would block on a full
 
 import contextlib
 import fcntl
+import functools
 import os
 import sys
 import tempfile
+from typing import Any
 
 from .capturing import MAX_CHARACTERS, messages
 
-# The worker adds this file to the task's log as it grows, and deletes it afterwards.
+# The worker adds this file to the task's log as it grows, and deletes it afterwards unless it is empty.
 LOG_FILE = "/tmp/.conun-stderr"
+# Creating a file takes longer than a short task, so these serve one task after another while they stay empty.
+FILES = {1: "/tmp/.conun-stdout", 2: LOG_FILE}
 
 
 class Descriptors:
@@ -20,14 +24,9 @@ class Descriptors:
         flush()
         self._stderr = sys.stderr
         self._saved = {number: os.dup(number) for number in (1, 2)}
-        self._files: dict[int, int] = {}
-        for number in self._saved:
-            self._files[number], path = tempfile.mkstemp(dir=os.path.dirname(LOG_FILE))
-            # The worker cuts a large file.
-            fcntl.fcntl(self._files[number], fcntl.F_SETFL, os.O_APPEND)
-            # The second file takes the name from the first.
-            os.replace(path, LOG_FILE)
-            os.dup2(self._files[number], number)
+        self._files = {number: open_empty(path) for number, path in FILES.items()}
+        for number, file in self._files.items():
+            os.dup2(file, number)
         self._log = sys.stderr = os.fdopen(os.dup(self._saved[2]), "w", buffering=1, errors="replace")
 
     def close(self) -> None:
@@ -35,7 +34,8 @@ class Descriptors:
         self._log.close()
         sys.stderr = self._stderr
         # Tells the worker that it is complete, and comes before what follows on standard error.
-        os.fchmod(self._files[2], 0o400)
+        if os.fstat(self._files[2]).st_size:
+            os.fchmod(self._files[2], 0o400)
         for number, kind in (1, "stdout"), (2, "stderr"):
             file = self._files[number]
             if size := os.fstat(file).st_size:
@@ -43,16 +43,54 @@ class Descriptors:
                 messages.add(kind, os.pread(file, 4 * MAX_CHARACTERS + 1, 0).decode(errors="replace"))
             if size and number == 1:
                 os.write(self._saved[2], os.pread(file, MAX_CHARACTERS, max(0, size - MAX_CHARACTERS)))
+                with contextlib.suppress(OSError):
+                    os.unlink(FILES[number])
             os.dup2(self._saved[number], number)
             os.close(self._saved[number])
             os.close(file)
+
+
+def create_files() -> None:
+    """In the setup, so that forks find them."""
+    for path in FILES.values():
+        with contextlib.suppress(OSError):
+            os.close(os.open(path, os.O_CREAT | os.O_EXCL, 0o600))
+
+
+def open_empty(path: str) -> int:
+    """For appending, because the worker cuts a large file. Its lock lasts while any process of the task has it open."""
+    with contextlib.suppress(OSError):
+        file = os.open(path, os.O_RDWR | os.O_APPEND | os.O_NOFOLLOW)
+        if try_lock(file) and os.fstat(file).st_size == 0:
+            return file
+        os.close(file)
+    file, temporary = tempfile.mkstemp(dir=os.path.dirname(path))
+    fcntl.fcntl(file, fcntl.F_SETFL, os.O_APPEND)
+    try_lock(file)
+    os.replace(temporary, path)
+    return file
+
+
+def try_lock(file: int) -> bool:
+    try:
+        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except OSError:
+        return False
+    return True
 
 
 def flush() -> None:
     for stream in sys.__stdout__, sys.__stderr__:
         if stream and not stream.closed:
             stream.flush()
-    with contextlib.suppress(ImportError):
-        import ctypes
+    if library := c_library():
+        library.fflush(None)
 
-        ctypes.CDLL(None).fflush(None)
+
+@functools.cache
+def c_library() -> Any:
+    try:
+        import ctypes
+    except ImportError:
+        return None
+    return ctypes.CDLL(None)

@@ -21,7 +21,7 @@ class Journal:
 
     def __enter__(self) -> None:
         self._process = os.getpid()
-        if os.path.exists(PATH):
+        if os.access(PATH, os.F_OK):
             replay()
             capturing.messages.on_kept = self._append
         self._previous = signal.signal(FLUSH_SIGNAL, self._begin) if FLUSH_SIGNAL < signal.NSIG else None

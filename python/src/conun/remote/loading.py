@@ -25,7 +25,6 @@ FILLERS = {
 
 # The function, the objects that inputs refer to, and the random generators.
 Common = tuple[Any, list[Any], list[Any]]
-_preloaded: Common | None = None
 
 
 class Unpickler(pickle.Unpickler):
@@ -63,23 +62,20 @@ class Loader(abc.ABC):
 
 def preload(script: str) -> None:
     """Loads the function's file for all later tasks. After a failure, each task tries again and reports the error."""
-    global _preloaded
     with contextlib.suppress(Exception, SystemExit):
-        _preloaded = load_file(script)
-        if _preloaded and isinstance(_preloaded[0], Loader):
-            _preloaded[0].preload()
+        common = load_file(script)
+        if common and isinstance(common[0], Loader):
+            common[0].preload()
 
 
 def load_call(script: str) -> tuple[Any, tuple[Any, ...]]:
     """Reads the task's input: its seeds, the function if its file is empty, and the pickled arguments."""
-    global _preloaded
     stdin = sys.stdin.buffer
     seeds = read_seeds(stdin)
     # A run that resumes from /checkpoint must not draw the numbers of the earlier runs again.
     if resumed := os.environ.get("CONUN_RESUME_SEED"):
         seeds = [random.Random(resumed).randbytes(SEED_BYTES) for _ in seeds]
-    _preloaded = _preloaded or load_file(script)
-    return load_arguments(_preloaded or load_common(stdin), seeds, stdin)
+    return load_arguments(load_file(script) or load_common(stdin), seeds, stdin)
 
 
 def load_arguments(common: Common, seeds: Seeds, file: IO[bytes]) -> tuple[Any, tuple[Any, ...]]:
@@ -94,7 +90,7 @@ def load_arguments(common: Common, seeds: Seeds, file: IO[bytes]) -> tuple[Any, 
 def load_definitions(script: str, file: IO[bytes], process: str) -> None:
     """For a new interpreter that a task has started. It keeps its global generators. file: the task's input."""
     seed = read_seeds(file)[OWN] + process.encode()
-    function, shared, generators = _preloaded or load_file(script) or load_common(file)
+    function, shared, generators = load_file(script) or load_common(file)
     arguments = Unpickler(file, shared.__getitem__).load()
     if isinstance(function, Loader):
         function.define(seed, arguments)
@@ -102,7 +98,9 @@ def load_definitions(script: str, file: IO[bytes], process: str) -> None:
         seed_generator(one, seed, stream)
 
 
+@functools.cache
 def load_file(script: str) -> Common | None:
+    """None if each input brings the function."""
     with open(os.path.join(os.path.dirname(os.path.dirname(script)), "data", FUNCTION), "rb") as file:
         return load_common(file) if file.peek(1) else None
 

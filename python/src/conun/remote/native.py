@@ -10,7 +10,7 @@ from typing import Any
 
 from . import task
 from .capturing import messages, show_all_live
-from .descriptors import Descriptors, flush
+from .descriptors import Descriptors, create_files, flush
 from .journal import Journal
 from .loading import load_definitions, preload
 from .script_names import find_definition, prefer_fork
@@ -32,6 +32,8 @@ def setup(script: str) -> Iterator[None]:
     yield
     preload(script)
     import_encoders()
+    task.own_names()
+    create_files()
     flush()
     os.dup2(reserved, 1)
     os.close(reserved)
@@ -89,9 +91,11 @@ def definitions_in_child(script: str) -> Callable[[str], Any]:
 
 def has_files() -> bool:
     """Whether the task has made a file, or still has one open."""
-    opened = (os.path.realpath(f"/proc/self/fd/{number}") for number in os.listdir("/proc/self/fd"))
-    is_new = (not os.path.lexists(f"/data/{name}") for name in os.listdir("/out") if name != "data")
-    return any(path.startswith("/out/") for path in opened) or any(is_new)
+    names = os.listdir("/out")
+    if any(not os.path.lexists(f"/data/{name}") for name in names if name != "data"):
+        return True
+    opened = (os.path.realpath(f"/proc/self/fd/{number}") for number in (os.listdir("/proc/self/fd") if names else ()))
+    return any(path.startswith("/out/") for path in opened)
 
 
 def has_children() -> bool:

@@ -1,5 +1,6 @@
 """A task: reads its arguments, calls the function, and writes its answer as in docs/design/python-results.md."""
 
+import functools
 import json
 import os
 import sys
@@ -16,8 +17,10 @@ from .writing import writes
 
 LAST_FRAMES = 10
 _is_prepared = False
+to_json = json.JSONEncoder(separators=(",", ":")).encode
 
 
+@functools.cache
 def own_names() -> set[str]:
     """The requester's modules, which are next to this package."""
     folder = os.path.dirname(os.path.dirname(os.path.dirname(__file__)))
@@ -47,11 +50,11 @@ def write_answer(
     file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any], is_marked: bool = True
 ) -> None:
     """is_marked: also without sections and messages, which another run in a container may have."""
-    answer = json.dumps([value, words, ""], separators=(",", ":")).encode()
+    answer = to_json([value, words, ""]).encode()
     parts = [answer, *sections]
     sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
     if is_marked or sections or messages:
-        parts = [f"{MARK} {sizes}\n".encode(), *parts, json.dumps(messages, separators=(",", ":")).encode()]
+        parts = [f"{MARK} {sizes}\n".encode(), *parts, to_json(messages).encode()]
     file.writelines(parts)
     file.flush()
 
