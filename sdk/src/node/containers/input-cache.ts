@@ -83,7 +83,7 @@ export class InputCache {
     try {
       const missing = entries.filter((entry) => !existsSync(contentOf(entry)));
       await this.makeRoom(totalSize(missing) + request.diskBytes);
-      await this.#requireRoom(missing);
+      this.#requireRoom(missing);
       await this.#download(missing, wanted, request);
       for (const { folder } of entries) await touch(folder);
     } catch (error) {
@@ -142,7 +142,7 @@ export class InputCache {
     this.#released = Promise.withResolvers();
   }
 
-  async #requireRoom(missing: readonly Entry[]): Promise<void> {
+  #requireRoom(missing: readonly Entry[]): void {
     const needed = totalSize(missing.filter(({ folder }) => !existsSync(folder))) + MIN_FREE_BYTES;
     const free = freeBytes(this.#folder);
     if (free >= needed) return;

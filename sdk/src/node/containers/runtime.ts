@@ -337,7 +337,9 @@ export class ContainerRuntime implements Runtime {
   /** A signal that also aborts when the runtime is closed. */
   #orClosing(signal: AbortSignal | undefined): AbortSignal {
     if (signal === undefined) return this.#closing.signal;
-    return this.#combined.getOrInsertComputed(signal, () => AbortSignal.any([this.#closing.signal, signal]));
+    const combined = this.#combined.get(signal) ?? AbortSignal.any([this.#closing.signal, signal]);
+    this.#combined.set(signal, combined);
+    return combined;
   }
 
   #track<T>(work: Promise<T>): Promise<T> {

@@ -67,7 +67,7 @@ export class WorkingFolder {
   isUntouched(): boolean {
     try {
       return (
-        this.#folders.values().every(({ folder, count }) => folder.names()?.length === count) &&
+        [...this.#folders.values()].every(({ folder, count }) => folder.names()?.length === count) &&
         [...this.#stamps].every(([name, stamp]) => stampOf(lstatSync(below(this.path, name))) === stamp)
       );
     } catch {
