@@ -1,7 +1,7 @@
 // Compiles init.c with Zig 0.15 into a source file, so that bundles and executables have it and users need no compiler.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -15,9 +15,10 @@ export const INIT_BINARIES_FILE: string = join(import.meta.dirname, "../src/node
 
 /** It shows whether the binaries are current. Their own bytes also depend on the build of Zig. */
 export function sourceDigest(): string {
-  const source = readFileSync(join(import.meta.dirname, "init.c"), "utf8");
+  const names = readdirSync(import.meta.dirname).filter((name) => /\.[ch]$/.test(name));
+  const sources = names.sort().map((name) => readFileSync(join(import.meta.dirname, name), "utf8"));
   return createHash("sha256")
-    .update(JSON.stringify([source, TARGETS, FLAGS]))
+    .update(JSON.stringify([sources, TARGETS, FLAGS]))
     .digest("hex");
 }
 
