@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import type { FSWatcher } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { HostFailure, toHex } from "@conun/vm";
 import type { LoggedFailure } from "../../logs/warnings.ts";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
@@ -27,6 +28,7 @@ import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
 import { overlayVolumes } from "./mounts.ts";
 import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
+import { ProcessIdSeeder } from "./process-ids.ts";
 import { type ContainerLimits, type ContainerSpec, effectiveLimits, REUSE_SECONDS } from "./run-arguments.ts";
 import type { Sentinel } from "./sentinel.ts";
 import { Stopwatch } from "./stopwatch.ts";
@@ -81,6 +83,7 @@ export class Container {
   #launch: Launch | undefined;
   #streams: Streams | undefined;
   #channel: TaskChannel | undefined;
+  #processIds: ProcessIdSeeder | undefined;
   /** Settles when the container has ended. */
   #exit: Promise<Finished> | undefined;
   /** Whether a task has ended, and the next one has not begun. */
@@ -178,6 +181,7 @@ export class Container {
     await this.#process.settled();
     if (checkpoint !== undefined) await this.#moveCheckpoint(checkpoint);
     await this.#setInputs(inputs);
+    if (reuse.seedsProcessIds && !(await this.#seedProcessIds(spec.environment))) return NOT_STARTED;
     // Whatever has ended the container so far is not this task's doing.
     this.#observe();
     if (!this.canRun(limits)) return NOT_STARTED;
@@ -270,6 +274,13 @@ export class Container {
     if (inputs && this.#spec.inputs) await fillInputFolder(join(this.#folder, "in"), inputs);
   }
 
+  async #seedProcessIds(environment: readonly string[]): Promise<boolean> {
+    const { pid, isEnding } = this.#process;
+    if (pid === undefined || isEnding) return false;
+    this.#processIds ??= new ProcessIdSeeder(pid);
+    return this.#processIds.seed(environment);
+  }
+
   /** The mount follows its folder, so a task's checkpoint is in place also if this process is killed. */
   async #moveCheckpoint(path: string): Promise<void> {
     await rename(this.mounts["/checkpoint"], path);
@@ -292,6 +303,8 @@ export class Container {
     const code = await Promise.race([exit, this.#channel?.reply() ?? exit]);
     if (typeof code !== "number") return exit;
     this.#process.findProcess();
+    // A short command can end before crun has written the container's process id.
+    while (this.#process.pid === undefined && !this.#process.isEnding) await sleep(1);
     const stdout = streams.drain();
     this.#observe();
     this.#clock.stop();
@@ -326,6 +339,7 @@ export class Container {
     this.#peak?.close();
     this.#streams?.destroy();
     this.#channel?.destroy();
+    this.#processIds?.close();
   }
 
   #launchSpec(): LaunchSpec {

@@ -26,6 +26,14 @@ export interface ContainerLimits {
   readonly threads: number;
 }
 
+export interface Reuse {
+  readonly request: TaskRequest;
+  /** Whether what a task leaves behind stays for the next. */
+  readonly keepsState: boolean;
+  /** Whether the task gets the process ids that it would get in a new container. */
+  readonly seedsProcessIds: boolean;
+}
+
 export interface ContainerSpec {
   /** The id of an image in the store. */
   readonly image: string;
@@ -46,7 +54,7 @@ export interface ContainerSpec {
   readonly checkpoint?: string | undefined;
   readonly onLog?: LogSink | undefined;
   /** Set if the image can run several tasks in one container. */
-  readonly reuse?: { readonly request: TaskRequest; readonly keepsState: boolean } | undefined;
+  readonly reuse?: Reuse | undefined;
 }
 
 /** The limits as they are enforced. */

@@ -71,7 +71,7 @@ export function taskSpec(
     files: program.inputBytes === undefined ? undefined : (inputFilesOf(args) ?? { files: [], folders: [] }),
     reuse:
       reuse !== undefined && program.command.length === 0
-        ? { request, keepsState: reuse.endsWith("=process") }
+        ? { request, keepsState: reuse.endsWith("=process"), seedsProcessIds: false }
         : undefined,
     image: image.id,
     sent: isDeclined ? undefined : sent,
