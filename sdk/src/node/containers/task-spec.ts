@@ -4,8 +4,9 @@ import { type FileList, inputFilesOf } from "../../files/file-list.ts";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
 import { DEFAULT_PATH } from "../images/image.ts";
+import { INIT } from "../images/init.ts";
 import type { HeldImage } from "./image-store.ts";
-import type { ContainerSpec } from "./run-arguments.ts";
+import type { ContainerSpec, Reuse } from "./run-arguments.ts";
 import { namesDataFolder, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
 import { REUSE_VARIABLE } from "./task-channel.ts";
 
@@ -20,10 +21,25 @@ const THREAD_VARIABLES = ["OMP", "MKL", "OPENBLAS", "NUMEXPR", "NUMBA", "RAYON"]
 const PROCESSOR_VARIABLES = ["PYTHON_CPU_COUNT", "MC_CORES"];
 /** Without root, a task is user 0 but cannot change owners. tar then behaves as it does for every other user. */
 const TAR_OPTIONS = "TAR_OPTIONS=--no-same-owner --no-same-permissions";
+/** The default value of {@link REUSE_VARIABLE}, which asks the init program to take further tasks. */
+const COMMAND_MODE = "command";
 
 /** The program's command, or else the image's. */
 export const commandOf = ({ command }: ContainerProgram, { settings }: HeldImage): readonly string[] =>
   command.length > 0 ? command : [...(settings.Entrypoint ?? []), ...(settings.Cmd ?? [])];
+
+/** What takes further tasks in a container, if anything does: docs/design/containers.md, "Reuse". */
+function serverOf(
+  program: ContainerProgram,
+  command: readonly string[],
+  environment: readonly string[],
+): "init" | "launcher" | "kept process" | undefined {
+  const mode = environment.findLast((entry) => entry.startsWith(`${REUSE_VARIABLE}=`))?.split("=")[1] ?? COMMAND_MODE;
+  if (mode === COMMAND_MODE) return command[0] === INIT ? "init" : undefined;
+  // A program's command replaces the image's launcher.
+  if (mode === "nothing" || program.command.length > 0) return undefined;
+  return mode === "process" ? "kept process" : "launcher";
+}
 
 export interface TaskSpec extends Omit<ContainerSpec, "devices"> {
   /** The input files to fetch first. */
@@ -53,8 +69,14 @@ export function taskSpec(
     ...Object.entries(program.environment).map(([name, value]) => `${name}=${value}`),
     `CONUN_SEED=${toHex(seed)}`,
   ];
-  const isDeclined = environment.includes(`${SENT_VARIABLE}=optional`) && namesDataFolder([...command, ...environment]);
+  const declinesFiles = (words: readonly string[]): boolean =>
+    environment.includes(`${SENT_VARIABLE}=optional`) && namesDataFolder([...words, ...environment]);
+  const isDeclined = declinesFiles(command);
+  // The tasks of a container all begin with the same working folder.
+  const hasUsualFolder = !isDeclined || declinesFiles(commandOf(program, image));
+  const server = hasUsualFolder ? serverOf(program, command, environment) : undefined;
   if (isDeclined) environment.push(`${SENT_VARIABLE}=none`);
+  if (server === "init") environment.push(`${REUSE_VARIABLE}=${COMMAND_MODE}`);
   // Each word also costs a pointer, a zero byte and possibly an option's name.
   const sizes = [...command, ...environment].map((word) => Buffer.byteLength(word) + 16);
   if (sizes.some((size) => size > MAX_WORD_BYTES) || sizes.reduce((sum, size) => sum + size) > MAX_COMMAND_BYTES) {
@@ -64,15 +86,16 @@ export function taskSpec(
   }
   const seconds = Number(limits.steps) / CONTAINER_STEPS_PER_SECOND;
   const [memoryBytes, outputBytes] = [limits.pages * WASM_PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
-  const reuse = image.settings.Env?.find((entry) => entry.startsWith(`${REUSE_VARIABLE}=`));
-  const request = { args: args.slice(1), seed: toHex(seed) };
+  const reuse: Reuse | undefined = server && {
+    // The init program cannot tell which of its first task's words all tasks share.
+    request: { args: (server === "init" ? command : args).slice(1), seed: toHex(seed) },
+    keepsState: server === "kept process",
+    seedsProcessIds: server === "init",
+  };
   const storedBytes = storeFiles !== undefined && storesFiles ? diskBytes : undefined;
   return {
     files: program.inputBytes === undefined ? undefined : (inputFilesOf(args) ?? { files: [], folders: [] }),
-    reuse:
-      reuse !== undefined && program.command.length === 0
-        ? { request, keepsState: reuse.endsWith("=process"), seedsProcessIds: false }
-        : undefined,
+    reuse,
     image: image.id,
     sent: isDeclined ? undefined : sent,
     command,
