@@ -89,7 +89,7 @@ describe("the image of an environment.yml", function () {
     const before = digestsOf(await build("large, ./own::tool=1"));
     await writeChannel(join(folder, "own"), [tool("1.0", "new"), ...OTHERS]);
     const after = await build("large, ./own::tool=1");
-    expect(digestsOf(after).map((digest) => before.includes(digest))).to.eql([true, true, false, true]);
+    expect(digestsOf(after).map((digest) => before.includes(digest))).to.eql([true, true, false, true, true]);
     expect((await run(after, "tool")).stdout).to.equal("new /opt/conda yes\n");
   });
 
@@ -115,7 +115,7 @@ describe("the image of an environment.yml", function () {
 
   it("encrypts what is not from conda-forge", async () => {
     const program = await build("large, ./own::tool=1", { blobKey: (digest) => digest.replace("sha256:", "0x") });
-    expect(layersOf(program).map(({ key }) => key !== undefined)).to.eql([false, true, true, true]);
+    expect(layersOf(program).map(({ key }) => key !== undefined)).to.eql([false, true, true, true, true]);
   });
 
   for (const [what, script, code, reason] of [
@@ -152,6 +152,16 @@ true | false last; echo $? \${PIPESTATUS[@]}; false last; echo $_ $0 $# $LINENO`
     const stdout = "fallback\nnested\n124\n1 0 1\nlast sh 0 4\n";
     const result = await run(await build(""), script);
     expect(result, result.log).to.include({ ending: 0, stdout });
+  });
+
+  it("activates the environment for each task of a reused container, and still reports a missing command", async () => {
+    const program = await build("tool=2");
+    await program.publish(containers.storage);
+    using loaded = await runtime.load(program.bytes, { storage: containers.storage });
+    const task = shellTask("tool; cut -d ' ' -f 22 /proc/1/stat; absent 2>/dev/null; true");
+    const first = readResult(await loaded.run(task));
+    expect(first.stdout).to.match(/^2.0 \/opt\/conda yes\n\d+\n$/);
+    expect(readResult(await loaded.run(task))).to.deep.equal({ ...first, ending: 127 });
   });
 
   it("can be empty", async () => {

@@ -8,6 +8,7 @@ import { unlessListed } from "./environment-file.ts";
 import { IN_WORKING_FOLDER } from "./file-places.ts";
 import { GPU_CHECK } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
+import { withInit } from "./init.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import { modelLayers } from "./models/layers.ts";
 import { packageLayers } from "./package-layers.ts";
@@ -33,9 +34,10 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const text = packages.variables.length > 0 ? GPU_STARTUP : PYTHON_STARTUP;
   const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(text)]]))] : [];
   const variables = [...packages.variables, ...models.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)];
-  return withLayers(base.image, [...side, ...packages.layers, ...startup, ...models.layers, ...data], {
+  const image = await withLayers(base.image, [...side, ...packages.layers, ...startup, ...models.layers, ...data], {
     Env: await variablesOf(base.image, variables),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",
   });
+  return withInit(image);
 }

@@ -17,6 +17,6 @@ export const TRAP: string = String.raw`conun_report_failure() {
 [[ $- == *c* && $PPID != 1 ]] || trap 'conun_report_failure $? $LINENO "$BASH_COMMAND" "$_"' ERR
 `;
 
-/** For process 1, whose arguments are the task's command. As `sh`, Bash reads no start-up file. */
+/** For the script whose arguments are the task's command. As `sh`, Bash reads no start-up file. */
 export const LOAD_TRAP: string = `[[ -v BASH_ENV ]] || export BASH_ENV=${TRAP_FILE}
 [[ $1 =~ ^(/usr)?(/bin/)?sh$ && $2 == -c && $3 != -* ]] && set -- "$1" -c ". ${TRAP_FILE}; $3" "\${@:4}"`;

@@ -6,19 +6,6 @@ const POLL_SECONDS = 0.02;
 const MAX_POLLS = { idle: 50, all: 3000 };
 const ERROR = `${ERROR_PREFIX}the task left a process running, which was ended. Wait for it, or kill it before the end`;
 
-/** For process 1. */
-export const AWAIT_IN_BASH: string = `is_computing() {
-  for file in /proc/[0-9]*/stat; do
-    [[ $file != /proc/1/stat ]] && read -r status <"$file" && [[ \${status##*) } == [RD]* ]] && return
-  done 2>/dev/null
-}
-for ((polls = 0, idle = 0; ; polls++, idle++)); do
-  kill -0 -1 2>/dev/null || break
-  is_computing && idle=0
-  ((idle < ${MAX_POLLS.idle} && polls < ${MAX_POLLS.all})) || { echo "${ERROR}" >&2; break; }
-  /usr/bin/sleep ${POLL_SECONDS}
-done`;
-
 /** For process 1 or its child. */
 export const AWAIT_IN_PYTHON: string = `def states_of_others():
     states = set()

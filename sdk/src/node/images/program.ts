@@ -81,7 +81,8 @@ export async function buildForTarget(
 
 /** A command replaces the image's entry point, so it must begin with the image's process 1. */
 function commandOf({ command = [], image }: TargetedOptions): string[] {
-  return command.length === 0 ? [] : [image ? INIT : ACTIVATED, ...command];
+  if (command.length === 0) return [];
+  return image ? [INIT, ...command] : [INIT, ACTIVATED, ...command];
 }
 
 /** Plans, workers and retries read these settings from the program, because they do not have the image. */

@@ -8,7 +8,6 @@ import { LOAD_TRAP, TRAP, TRAP_FILE } from "./failed-commands.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import { type Layer, memoryLayer, textEntry } from "./layers.ts";
-import { AWAIT_IN_BASH } from "./lingering.ts";
 import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
 
 /** Runs a command in the activated environment. */
@@ -44,8 +43,7 @@ const ACCOUNTS = [
   ["nobody", 65_534],
 ] as const;
 const TEXTS = {
-  // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${NOT_FOUND}\n${LOAD_TRAP}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
+  [ACTIVATED]: `${ACTIVATE}${NOT_FOUND}\n${LOAD_TRAP}\nexec -- "$@"\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
   [TRAP_FILE]: TRAP,
   "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),
