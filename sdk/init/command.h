@@ -111,7 +111,18 @@ static bool await_others() {
   return false;
 }
 
-static int finish(int code) {
+/** Nothing else in the log of a crashed command may say why it has failed. */
+static void report_signal(int signal) {
+  const char digits[] = {'0' + signal / 10, '0' + signal % 10, '\0'};
+  report("conun: signal ");
+  report(signal < 10 ? digits + 1 : digits);
+  report(" has ended the command\n");
+}
+
+static int finish(int status) {
+  int signal = status & 0x7f;
+  int code = signal == 0 ? status >> 8 : SIGNALLED + signal;
+  if (signal != 0) report_signal(signal);
   if (await_others()) return code;
   report("conun: error: the task left a process running, which was ended. Wait for it, or kill it before the end\n");
   leave(code == 0 ? 1 : code);
@@ -127,8 +138,7 @@ static int run(char **command, char **environment) {
   for (;;) {
     int status = 0;
     long ended = call(WAIT4, ANY_CHILD, (long)&status, 0);
-    int signal = status & 0x7f;
-    if (ended == child) return finish(signal == 0 ? status >> 8 : SIGNALLED + signal);
+    if (ended == child) return finish(status);
     if (ended < 0 && ended != -EINTR) fail(name, "could not be waited for", CANNOT_RUN);
   }
 }

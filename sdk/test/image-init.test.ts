@@ -78,7 +78,8 @@ describe("the command of a saved image", function () {
   });
 
   it("is ended by a signal that it does not handle", async () => {
-    expect(await shell("kill -ABRT $$; echo survived")).to.include({ ending: 134, stdout: "" });
+    const log = "conun: signal 6 has ended the command\n";
+    expect(await shell("kill -ABRT $$; echo survived")).to.include({ ending: 134, stdout: "", log });
     expect(await shell("kill -ALRM -$$; echo survived")).to.include({ ending: 142, stdout: "" });
     expect(await shell("trap 'echo handled' TERM; kill $$")).to.include({ ending: 0, stdout: "handled\n" });
   });
