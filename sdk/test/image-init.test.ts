@@ -228,7 +228,7 @@ head -n 2 /proc/self/fdinfo/1; flock -n /dev/stdout echo unlocked; case $(tr -d 
       const many = Array.from({ length: 1001 }, (_, at) => [`opt/conun/sent/many/${at}`, ""]);
       using run = await load(await build({ ...SENT, ...Object.fromEntries(many) }));
       const { container } = await run("cat note");
-      expect(await run("rm note")).to.include({ container });
+      expect(await run("echo changed >note")).to.include({ container });
       expect(await run("cat note")).to.include({ stdout: "text", hasRestarted: false });
     });
 
