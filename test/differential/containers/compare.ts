@@ -91,7 +91,7 @@ export function describeCells(cells: readonly Cell[]): void {
         const preparing = prepared.get(name) ?? prepare(cell);
         prepared.set(name, preparing);
         const { local, program, task, notices } = await preparing;
-        const isReused = mode !== undefined && mode !== "nothing";
+        const isReused = mode !== "nothing";
         const tasks = await workers.run(worker, program, task, isReused || one.varies ? 2 : 1);
         const reports = (mode === "process" && one.reportsInProcess) || one.reports;
         expectAgreement({ ...one, reports }, local, tasks, notices);
