@@ -93,6 +93,10 @@ static bool count_left(struct walk *walk, const struct status *status) {
 
 /** This fails for the folders that belong to a worker that is root, whose time is arbitrary anyway. */
 static void restore_time(long folder, struct moment modified) {
+  struct status status;
+  if (!read_status(folder, "", &status)) return;
+  // Setting the same time would still write to the disk.
+  if (status.modified.seconds == modified.seconds && status.modified.nanoseconds == modified.nanoseconds) return;
   const long times[] = {0, UTIME_OMIT, modified.seconds, modified.nanoseconds};
   call(UTIMENSAT, folder, 0, (long)times);
 }

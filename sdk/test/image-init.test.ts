@@ -117,7 +117,7 @@ describe("the command of a saved image", function () {
     const COMMAND = ["sh", "-c", 'cat /proc/1/stat >&2; eval "$0"'];
     /** Prints all that an earlier task could have changed. */
     const LOOK = `echo $$ /proc/[0-9]*; env | sort; cat; ls -AR /out /tmp /checkpoint /dev/shm /dev/mqueue
-ls -l /out; cat note sent/table /proc/sysvipc/* /proc/net/dev /proc/self/limits; renice -n 0 $$; ls /proc/self/fd
+ls -l --full-time /out; cat note sent/table /proc/sysvipc/* /proc/net/dev /proc/self/limits; renice -n 0 $$; ls /proc/self/fd
 head -n 2 /proc/self/fdinfo/1; flock -n /dev/stdout echo unlocked; case $(tr -d '\\0' </proc/1/cmdline) in *le[f]t*) exit 9; esac`;
     const SENT = { "opt/conun/sent/note": "text", "opt/conun/sent/sent/table": "rows" };
     const outcome = ({ ending, stdout, files, folders }) => ({ ending, stdout, files, folders });
