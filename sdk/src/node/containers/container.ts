@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { renameSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { HostFailure, toHex } from "@conun/vm";
 import type { LoggedFailure } from "../../logs/warnings.ts";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
@@ -18,6 +19,7 @@ import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
 import { overlayVolumes } from "./mounts.ts";
 import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
+import { ProcessIdSeeder } from "./process-ids.ts";
 import { type ContainerLimits, type ContainerSpec, effectiveLimits, REUSE_SECONDS } from "./run-arguments.ts";
 import type { Sentinel } from "./sentinel.ts";
 import { SmallFolder, usedBytes } from "./small-folder.ts";
@@ -77,6 +79,7 @@ export class Container {
   #launch: Launch | undefined;
   #streams: Streams | undefined;
   #channel: TaskChannel | undefined;
+  #processIds: ProcessIdSeeder | undefined;
   /** Settles when the container has ended. */
   #exit: Promise<Finished> | undefined;
   /** Whether a task has ended, and the next one has not begun. */
@@ -194,6 +197,7 @@ export class Container {
     this.#isFrozen = false;
     await this.#process.settled();
     await this.#setInputs(inputs);
+    if (reuse.seedsProcessIds && !(await this.#seedProcessIds(spec.environment))) return NOT_STARTED;
     // Whatever has ended the container so far is not this task's doing.
     this.#enforceLimits();
     if (!this.isWaiting) return NOT_STARTED;
@@ -287,6 +291,13 @@ export class Container {
     if (inputs && this.#spec.inputs) await fillInputFolder(join(this.#folder, "in"), inputs);
   }
 
+  async #seedProcessIds(environment: readonly string[]): Promise<boolean> {
+    const { pid, isEnding } = this.#process;
+    if (pid === undefined || isEnding) return false;
+    this.#processIds ??= new ProcessIdSeeder(pid);
+    return this.#processIds.seed(environment);
+  }
+
   /** The mount follows its folder. */
   #moveCheckpoint(path: string): void {
     if (path === this.mounts["/checkpoint"]) return;
@@ -335,6 +346,8 @@ export class Container {
     const code = await this.#channel?.reply();
     if (code === undefined) return exit;
     this.#process.findProcess();
+    // A short command can end before crun has written the container's process id.
+    while (this.#process.pid === undefined && !this.#process.isEnding) await sleep(1);
     const stdout = streams.drain();
     this.#enforceLimits();
     this.#clock.stop();
@@ -369,6 +382,7 @@ export class Container {
     this.#peak?.close();
     this.#streams?.destroy();
     this.#channel?.destroy();
+    this.#processIds?.close();
   }
 
   #launchSpec(): LaunchSpec {
