@@ -125,6 +125,7 @@ export function createProgram(
     )
     .addOption(saveFiles())
     .addOption(new Option("--append <stream>", "with --stream, take further tasks on standard input").hideHelp())
+    .addOption(new Option("--own-process", "with --append, share no container with other streams").hideHelp())
     .addOption(new Option("--program-key <digest>", "with --stream, equal for equal programs").hideHelp())
     .addOption(new Option("--function-file <file>", "the Python client's function, sent besides --files").hideHelp())
     .addOption(

@@ -30,7 +30,7 @@ for line in sys.stdin.readlines():
 class Calls:
     def __init__(self, initializer=None, *initargs, **options):
         self.options, self.streams = JobOptions.of(**options), Streams()
-        setup = initializer and Initializer(initializer, initargs, may_keep_process=True)
+        setup = initializer and Initializer(initializer, initargs)
         self.capturer = Capturer(setup, self.options.is_native, self.options.is_seeded)
         self.tasks, self.count = {}, 0
 

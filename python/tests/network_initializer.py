@@ -34,6 +34,17 @@ class Processes(WithJobs):
         self.assertTrue(first & second)
         self.assertFalse(other & (first | second))
 
+    def test_without_one_imported_modules_stay_as_in_a_process_pool(self):
+        def count(_):
+            import json
+
+            json.calls = getattr(json, "calls", 0) + 1
+            return json.calls
+
+        for options, wanted in ({}, [1, 2, 3]), ({}, [1, 2, 3]), ({"max_tasks_per_child": 1}, [1, 1, 1]):
+            with executor(**options, **NATIVE) as pool:
+                self.assertEqual(sorted(pool.map(count, range(3))), wanted)
+
     def test_a_failing_initializer_breaks_the_executor(self):
         with self.assertLogs("concurrent.futures"), executor(initializer=int, initargs=("x",), **NATIVE) as pool:
             self.assertRaisesRegex(concurrent.futures.BrokenExecutor, "invalid literal", list, pool.map(abs, [1, 2]))
@@ -44,7 +55,7 @@ class Processes(WithJobs):
             def __reduce__(self):
                 return os.urandom, (8,)
 
-        model = [Load(), os.urandom(100_000)]
+        model = [Load(), os.urandom(300_000)]
         with executor(**NATIVE) as pool:
             loads, sizes = zip(*pool.map(lambda x: model.append(x) or (model[0], len(model)), range(8)), strict=True)
         self.assertEqual(set(sizes), {3})

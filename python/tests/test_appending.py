@@ -161,6 +161,6 @@ class Appending(Scripts):
         with numpy.errstate(all="raise"):
             self.assertIn("numpy.seterr", warnings_of(lambda: stream.append(models.use, 1))[0])
         data = []
-        stream = Stream(abs, 1, initializer=Initializer(len, [data], True))
+        stream = Stream(abs, 1, initializer=Initializer(len, [data]))
         data.append(1)
         self.assertEqual(warnings_of(lambda: stream.append(abs, 1)), [CHANGED])

@@ -137,11 +137,15 @@ class Initializers(Scripts):
         self.assertNotEqual(one, other)
         self.assertEqual([report.shown for report in tried(parcel).reports.values()], [repr(seen), repr(one)])
 
-    def test_two_executors_have_different_programs(self):
-        both = [Calls(abs, 1, **NATIVE) for _ in range(2)]
-        for calls in both:
-            calls.submit(abs, 1)
-        self.assertNotEqual(*[files_of(calls.parcel()) for calls in both])
+    def test_without_one_a_process_is_kept_unless_its_data_is_large(self):
+        for size, is_kept in (1000, True), (300_000, False):
+            seen = [bytes(size)]
+            calls = Calls(**NATIVE)
+            for number in range(3):
+                calls.submit(lambda one, seen=seen: seen.append(one) or len(seen), number)
+            parcel = calls.parcel()
+            self.assertEqual(parcel.keeps_process, is_kept)
+            self.assertEqual(in_one_process(parcel) if is_kept else results_of(parcel), [2, 2, 2])
 
     def test_its_failure_differs_from_that_of_a_call(self):
         for text, wanted in ("x", True), ("1", False):

@@ -96,9 +96,10 @@ class CallJob:
             self._appender = Appender(packer, parcel, calls, warnings)
             budget = ["--budget", con_text(granted), "--yes"] if shared.budget else []
             name = name_flags(calls[0].name, options.flags)
+            stream = ["--append", shared.stream_id, *(["--own-process"] if parcel.keeps_process else [])]
             may_fork_now = functools.partial(may_fork, {one.thread for one in calls})
             choices = Choices(
-                [*name, *calls[0].flags, *options.map_flags, *budget, "--allow-failures", "--append", shared.stream_id],
+                [*name, *calls[0].flags, *options.map_flags, *budget, "--allow-failures", *stream],
                 ordered=False,
                 raises=False,
                 display=shared.display,

@@ -16,7 +16,7 @@ from .initializer import CHANGED
 from .modules import imported_by
 from .options import JobOptions
 from .parcel import Parcel
-from .remote.captured import Pieces, Runner
+from .remote.captured import KeptRunner, Pieces, Runner
 from .remote.initializing import InitializedRunner
 from .sending import Needs, Reference, Sender
 from .settings import interpreter_settings
@@ -24,6 +24,8 @@ from .sharing import CommonData, common_chunks
 
 # Up to this size, inputs repeat their common data if that keeps the program, and so the workers' processes.
 REPEATED_BYTES = 32 * 2**20
+# A kept process loads a context again for each call. A larger one is loaded once, and each call gets a fork.
+RELOADED_BYTES = 256 * 2**10
 
 
 class Streams:
@@ -58,11 +60,12 @@ class CallParcel(Parcel):
     ) -> None:
         self.files, self._is_native = options.files, options.is_native
         initializer, initial = capturer.initializer, capturer.initial
-        self.keeps_process = bool(options.is_native and initializer and initializer.may_keep_process)
         calls = [call for task in tasks.values() for call in task]
         uses = collections.Counter(call.context for call in calls)
         first = [initial.context] if initial else []
         contexts = [*first, *uses]
+        is_light = all(sum(map(len, one.chunks)) <= RELOADED_BYTES for one in uses)
+        self.keeps_process = options.is_native and options.may_keep_process and (bool(initializer) or is_light)
         self._needs = needs_of(contexts, self.keeps_process)
         self._sources = list({one.path: one for context in contexts for one in context.sources}.values())
 
@@ -72,9 +75,10 @@ class CallParcel(Parcel):
         common = self._common = CommonData([*[chunk for context in first for chunk in context.chunks], *chunks])
         pieces = {context: common.pieces(context.chunks) for context in contexts}
         if initializer and initial:
-            nonce = initializer.nonce if self.keeps_process else b""
             seed = capturer.initial_seed or task_seed(options.seed, 0, b"initializer")
-            runner = Reference(InitializedRunner, (common.data, pieces[initial.context], seed, nonce))
+            runner = Reference(InitializedRunner, (common.data, pieces[initial.context], seed))
+        elif self.keeps_process:
+            runner = Reference(KeptRunner, (common.data, None))
         else:
             usual, count = uses.most_common(1)[0]
             runner = Reference(Runner, (common.data, pieces[usual] if 2 * count >= len(calls) else None))

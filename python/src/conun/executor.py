@@ -2,6 +2,7 @@
 
 import collections
 import concurrent.futures
+import dataclasses
 import itertools
 import operator
 import time
@@ -28,7 +29,7 @@ class Executor(concurrent.futures.Executor):
     budget: the most that all jobs may cost together, in CON.
     max_workers, mp_context: accepted as by `ProcessPoolExecutor`, without effect: all free workers take part.
     initializer: called with `initargs` once in each process of a native job, and else before each task.
-    max_tasks_per_child: with any number, each task has a new process.
+    max_tasks_per_child: with any number, each task has a new process. Otherwise native calls may share one.
     The other options are those of `conun.map`.
     """
 
@@ -57,7 +58,8 @@ class Executor(concurrent.futures.Executor):
         if mp_context is not None and not hasattr(mp_context, "Process") and not isinstance(mp_context, str):
             raise TypeError("The second argument is mp_context, as for ProcessPoolExecutor: give others by name.")
         job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
-        setup = None if initializer is None else Initializer(initializer, initargs, max_tasks_per_child is None)
+        job = dataclasses.replace(job, may_keep_process=max_tasks_per_child is None)
+        setup = None if initializer is None else Initializer(initializer, initargs)
         caller = Caller()
         if max_workers == 1:
             caller.warn("max_workers=1 has no effect: calls run at once on all free workers, and share no state.")

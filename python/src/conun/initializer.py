@@ -3,7 +3,6 @@
 import dis
 import logging
 import re
-import secrets
 import types
 from collections.abc import Callable, Iterable
 from concurrent.futures.process import BrokenProcessPool
@@ -23,16 +22,12 @@ CHANGED = (
 
 
 class Initializer:
-    """may_keep_process: whether a container may run it once for many tasks."""
-
-    def __init__(self, function: Callable[..., object], arguments: Iterable[Any], may_keep_process: bool) -> None:
+    def __init__(self, function: Callable[..., object], arguments: Iterable[Any]) -> None:
         if not callable(function):
             raise TypeError("initializer must be a callable")
         if name := assigned_nonlocal(function):
             raise CannotTravel(f"Tasks would not see the initializer's `nonlocal {name}`: use a global variable.")
-        self.function, self.arguments, self.may_keep_process = function, tuple(arguments), may_keep_process
-        # Workers keep one process for each program, so this keeps executors apart.
-        self.nonce = secrets.token_bytes(16)
+        self.function, self.arguments = function, tuple(arguments)
 
 
 def assigned_nonlocal(function: object) -> str | None:

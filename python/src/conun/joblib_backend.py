@@ -168,7 +168,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
 
 
 def dispatcher_of(caller: Caller, /, initializer: Any = None, initargs: Any = (), **options: Any) -> Dispatcher:
-    setup = None if initializer is None else Initializer(initializer, initargs, may_keep_process=True)
+    setup = None if initializer is None else Initializer(initializer, initargs)
     return Dispatcher(JobOptions.of(**options), caller, setup, stops_at_failure=True)
 
 

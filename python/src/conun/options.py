@@ -74,6 +74,8 @@ class JobOptions:
     import_seconds: float
     is_native: bool
     allow_pickle: bool
+    # Whether the native calls of an executor may share a process.
+    may_keep_process: bool = True
 
     @staticmethod
     def of(

@@ -4,6 +4,7 @@ import type { Job, LoadedProgram, RunSummary } from "@conun/sdk";
 import { assuranceOfAll } from "@conun/sdk/internal/status";
 import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
+import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -22,11 +23,28 @@ import { showRun } from "./track/run.ts";
 
 type Link = NonNullable<JobOptions["inStream"]>;
 
-export type AppendOptions = JobOptions & WaitingOptions & { readonly append?: string };
+export type AppendOptions = JobOptions & WaitingOptions & { readonly append?: string; readonly ownProcess?: true };
 
 /** Whether the options apply to the run of one job on the market. */
 export const isForOneJob = ({ check, timeout, final, prepaid }: AppendOptions): boolean =>
   check !== undefined || timeout !== undefined || final === true || prepaid === true;
+
+/** Workers keep a process for each program, so a variable with the stream's id keeps the processes of streams apart. */
+export async function withOwnProcess(
+  { signal }: Context,
+  conun: Conun,
+  loaded: LoadedProgram,
+  { append, ownProcess }: AppendOptions,
+): Promise<LoadedProgram> {
+  if (append === undefined || !ownProcess || loaded.traits.isDeterministic) return loaded;
+  const program = decodeContainerProgram(loaded.bytes);
+  const environment = { ...program.environment, CONUN_STREAM: append };
+  const { name, publish } = loaded;
+  return conun.load(
+    { name, bytes: encodeContainerProgram({ ...program, environment }), ...(publish && { publish }) },
+    signal,
+  );
+}
 
 /** Undefined unless the command takes further tasks. Options that apply to one job's run keep their meaning that way. */
 export async function appendingLink(

@@ -14,7 +14,7 @@ import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
 import { offerToStay } from "../../resident.ts";
 import type { SourceOptions } from "../program/source.ts";
-import { type AppendOptions, appendingLink, appendTo } from "./append.ts";
+import { type AppendOptions, appendingLink, appendTo, withOwnProcess } from "./append.ts";
 import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
@@ -77,7 +77,7 @@ export async function streamCommand(given: Context, program: string, options: St
       for (const { name, path } of files) sent.set(name, path);
     };
     const load = await jobProgram(context, program, { ...options, onSent }, (paths) => imports.push(...paths));
-    const loaded = await load(conun);
+    const loaded = await withOwnProcess(context, conun, await load(conun), options);
     if (options.saveFiles !== undefined && options.files !== undefined)
       await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
@@ -85,7 +85,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const lab = await labFor(context, conun, staged, options);
     if (lab !== undefined) {
       isComplete = await runScheduled(given, { ...lab, inputs, reader }, options);
-      if (!isComplete || options.programKey === undefined) return;
+      if (!isComplete || options.programKey === undefined || options.ownProcess) return;
       owned.move();
       keepLab(context, options, lab);
       return;

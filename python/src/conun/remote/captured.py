@@ -102,3 +102,15 @@ class Runner(Loader):
 
     def _find(self, key: Any) -> Any:
         return self._roots[key] if key >= 0 else self._memo()[~key]
+
+
+class KeptRunner(Runner):
+    """For a process that runs one task after another."""
+
+    def load(self, seeds: Seeds, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
+        # An earlier task may have changed its context, of which its arguments can be a part.
+        self._context = None
+        return super().load(seeds, calls)
+
+    def _forget_classes(self) -> None:
+        """The process may hold objects of an earlier context's classes, so these are filled again instead."""

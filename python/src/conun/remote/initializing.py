@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from . import restoring
-from .captured import Pieces, Runner, Sent
+from .captured import KeptRunner, Pieces, Sent
 from .changes import observer
 from .seeding import OWN, SYSTEM, TORCH, Seeds, is_generator, read_seeds, seed_generator, seed_generators
 from .task import own_names
@@ -26,10 +26,10 @@ class InitializerFailed(Exception):
     """The requester recognizes its name."""
 
 
-class InitializedRunner(Runner):
-    """seed: the same for all processes, so that they give the same results. _nonce: makes the program unique."""
+class InitializedRunner(KeptRunner):
+    """seed: the same for all processes, so that they give the same results."""
 
-    def __init__(self, common: bytes, initializer: Pieces, seed: bytes, _nonce: bytes) -> None:
+    def __init__(self, common: bytes, initializer: Pieces, seed: bytes) -> None:
         super().__init__(common, None)
         self._initializer, self._seeds = initializer, read_seeds(io.BytesIO(seed))
         self._has_run = False
@@ -47,8 +47,6 @@ class InitializedRunner(Runner):
                 self._error = error
         if (failure := self._error) is not None:
             raise InitializerFailed(f"{type(failure).__name__}: {failure}").with_traceback(failure.__traceback__)
-        # An earlier task may have changed its context, of which its arguments can be a part.
-        self._context = None
         for stream, one in enumerate(self._own_generators):
             source = OWN if id(one) in self._sent_generators else SYSTEM
             seed_generator(one, seeds[source] + b"initializer", stream)
@@ -92,9 +90,6 @@ class InitializedRunner(Runner):
         finally:
             for scope, variables in kept:
                 scope.update(variables)
-
-    def _forget_classes(self) -> None:
-        """The process may hold objects of an earlier context's classes, so these are filled again instead."""
 
     def _find(self, key: Any) -> Any:
         match key:
