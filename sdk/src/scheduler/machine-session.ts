@@ -70,6 +70,8 @@ export class MachineSession {
   readonly #jobs = new Map<number, MachineJob>();
   readonly #held = new Map<number, Held>();
   readonly #waiting = new Set<Held>();
+  /** Results wait here while many tasks do, so that they share a write and a commit. */
+  readonly #unsent: Held[] = [];
   readonly #used = { threads: 0, memoryMib: 0 };
   #offer: Offer;
   #send: Send<MachineMessage> | undefined;
@@ -98,6 +100,7 @@ export class MachineSession {
 
   /** Stops all tasks, and returns them to the scheduler. Results stay until the server has them. */
   releaseAll(): void {
+    this.#flush();
     for (const held of this.#held.values()) {
       if (held.result !== undefined) continue;
       this.#return(held, { type: "release", task: held.id });
@@ -109,6 +112,7 @@ export class MachineSession {
     this.#send = send;
     this.#jobs.clear();
     send({ type: "hello", ...this.#offer, tasks: [...this.#held.keys()] });
+    this.#unsent.length = 0;
     for (const held of this.#held.values()) this.#report(held);
   }
 
@@ -130,8 +134,9 @@ export class MachineSession {
     this.#startTasks();
   }
 
-  /** Returns the tasks that have waited too long. Call it a few times a second. */
+  /** Sends the results and returns the tasks that have waited too long. Call it a few times a second. */
   tick(): void {
+    this.#flush();
     const now = this.#options.now();
     for (const held of this.#waiting) {
       if (now - held.receivedAt > MAX_WAIT_MS) this.#return(held, { type: "release", task: held.id });
@@ -163,8 +168,12 @@ export class MachineSession {
       this.#return(held, { type: "decline", task: held.id, reason });
     } else {
       held.result = withinLimits(outcome);
-      this.#report(held);
+      if (this.#unsent.push(held) >= this.#waiting.size) this.#flush();
     }
+  }
+
+  #flush(): void {
+    for (const held of this.#unsent.splice(0)) this.#report(held);
   }
 
   #report({ id, result }: Held): void {
