@@ -17,8 +17,8 @@ export interface Budget {
 
 /** The overhead is building what the tests read. */
 export const TEST_BUDGET: Budget = { minutes: 7, overhead: 0.2 };
-/** The overhead is the static checks and the demos, on a machine where the contracts have passed their check. */
-export const CI_BUDGET: Budget = { minutes: 52, overhead: 5 };
+/** The overhead is the static checks, the demos, and filling the caches of engines and images. */
+export const CI_BUDGET: Budget = { minutes: 52, overhead: 12 };
 /** The limit of `cpuSecondsOutsideCi`. */
 export const OUTSIDE_CI_CPU_SECONDS = 20_000;
 

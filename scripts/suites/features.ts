@@ -39,7 +39,6 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/pricing": ["cli/test/no-options.test.ts"],
   "guides/private-jobs": [scenario("private-jobs")],
   "guides/programs": [
-    "cli/test/program.test.ts",
     "cli/test/no-options.test.ts",
     "cli/test/native.heavy.test.ts",
     "test/differential/python.heavy.test.ts",
@@ -48,7 +47,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/python": [scenario("python-installed"), scenario("python")],
   "guides/python-packages": [scenario("python-numpy")],
   "guides/scripting": ["cli/test/local.test.ts"],
-  "guides/snakemake": ["examples/test/snakemake.heavy.test.ts", "test/scenarios/snakemake-tutorial.heavy.test.ts"],
+  "guides/snakemake": ["test/scenarios/snakemake-tutorial.heavy.test.ts"],
   "guides/solidity": [scenario("packages")],
   "guides/subgraph": ["subgraph/test/network.test.ts"],
   "guides/token": ["cli/test/economy.test.ts"],
