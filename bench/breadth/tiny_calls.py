@@ -18,7 +18,9 @@ def successor(number):
 
 
 def submits(executor, inputs):
-    return [one.result() for one in [executor.submit(successor, number) for number in inputs]]
+    futures = [executor.submit(successor, number) for number in inputs]
+    # Dask is much slower if it is asked for each result.
+    return executor.gather(futures) if hasattr(executor, "gather") else [one.result() for one in futures]
 
 
 def one_map(mapper, inputs):
