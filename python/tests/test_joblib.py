@@ -27,6 +27,7 @@ class Joblib(WithJobs):
         self.assertRaisesRegex(conun.ConunError, "used up", Parallel(backend="conun", budget=0), CALLS)
         self.assertRaisesRegex(TypeError, "needs a pool", Parallel(backend="conun", private=True), CALLS)
         self.assertRaisesRegex(TypeError, "no option privat=", Parallel(backend="conun", privat=True), CALLS)
+        self.assertRaisesRegex(ValueError, ">= 1", parallel_config, "conun", max_tasks_per_child=0)
         with parallel_config("conun", pool="lab", budget=0):
             for backend in None, "conun":
                 self.assertRaisesRegex(TypeError, "private= to the", Parallel(backend=backend, private=True), CALLS)

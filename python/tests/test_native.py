@@ -191,6 +191,17 @@ class InnerPools(Scripts):
         for parcel in calls.parcel(), *maps:
             self.assertEqual(results_of(parcel), [([0, 1, 8], 27)])
 
+    def test_the_first_call_of_a_kept_process_forks(self):
+        script = self.script("""
+            import multiprocessing
+
+            def method():
+                return multiprocessing.get_start_method()
+        """)
+        calls = Calls(pool="lab", native=True)
+        calls.submit(script.method)
+        self.assertEqual(results_of(calls.parcel()), ["fork"])
+
     def test_so_it_does_to_a_pool_of_new_interpreters_which_draw_different_numbers(self):
         script = self.script("""
             import concurrent.futures, dataclasses, multiprocessing, random

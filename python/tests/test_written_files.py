@@ -187,3 +187,19 @@ class Placed(AtHome):
         os.symlink("real", "link")
         self.assertEqual([self.place("link/a"), self.place("made.py", named=["made.py"])], [None, None])
         self.assertEqual(visible(), {"real/a": "theirs", "made.py": "theirs"})
+
+
+class KeptProcess(AtHome):
+    def test_a_task_does_not_inherit_how_an_earlier_one_wrote_a_file(self):
+        two_tasks = """if True:
+            import os
+            from conun.remote.capturing import messages
+            from conun.remote.writing import writes
+            writes.watch()
+            for task in lambda: open("log", "w").close(), lambda: os.system("echo new >> log"):
+                task()
+                writes.finish()
+                print(messages.take())
+        """
+        reports = subprocess.check_output([sys.executable, "-c", two_tasks], text=True).splitlines()
+        self.assertEqual(reports, ["[['written', '', {'log': 'anew'}]]", "[]"])

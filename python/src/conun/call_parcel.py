@@ -128,8 +128,8 @@ def needs_of(contexts: list[Context], keeps_process: bool) -> Needs:
         # The program then depends only on the packages and modules that the calls use.
         needs.helpers.update(vars(cloudpickle.cloudpickle))
         needs.imports = {one for one in needs.imports if not is_standard(one[0], needs.own)}
-        # A task captures log records only if this is loaded when it starts.
-        needs.imports.add(("import logging", False))
+        # A task captures log records and makes its pools fork only if these are loaded when it starts.
+        needs.imports |= {("import logging", False), ("import multiprocessing", False)}
     return needs
 
 

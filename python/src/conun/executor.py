@@ -2,9 +2,7 @@
 
 import collections
 import concurrent.futures
-import dataclasses
 import itertools
-import operator
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
@@ -53,16 +51,14 @@ class Executor(concurrent.futures.Executor):
     ) -> None:
         if max_workers is not None and max_workers <= 0:
             raise ValueError("max_workers must be greater than 0")
-        if max_tasks_per_child is not None and operator.index(max_tasks_per_child) <= 0:
-            raise ValueError("max_tasks_per_child must be >= 1")
         if mp_context is not None and not hasattr(mp_context, "Process") and not isinstance(mp_context, str):
             raise TypeError("The second argument is mp_context, as for ProcessPoolExecutor: give others by name.")
         job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
-        job = dataclasses.replace(job, may_keep_process=max_tasks_per_child is None)
+        job = job.with_tasks_per_child(max_tasks_per_child)
         setup = None if initializer is None else Initializer(initializer, initargs)
         caller = Caller()
         if max_workers == 1:
-            caller.warn("max_workers=1 has no effect: calls run at once on all free workers, and share no state.")
+            caller.warn("max_workers=1 has no effect: calls run at once on all free workers, in separate processes.")
         self._is_native = job.is_native
         self._dispatcher = Dispatcher(job, caller, setup)
 

@@ -167,9 +167,17 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         self._dispatcher.cancel()
 
 
-def dispatcher_of(caller: Caller, /, initializer: Any = None, initargs: Any = (), **options: Any) -> Dispatcher:
+def dispatcher_of(
+    caller: Caller,
+    /,
+    initializer: Any = None,
+    initargs: Any = (),
+    max_tasks_per_child: int | None = None,
+    **options: Any,
+) -> Dispatcher:
     setup = None if initializer is None else Initializer(initializer, initargs)
-    return Dispatcher(JobOptions.of(**options), caller, setup, stops_at_failure=True)
+    job = JobOptions.of(**options).with_tasks_per_child(max_tasks_per_child)
+    return Dispatcher(job, caller, setup, stops_at_failure=True)
 
 
 def require_restrictions(outer: dict[str, Any], inner: dict[str, Any]) -> None:

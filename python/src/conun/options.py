@@ -121,6 +121,12 @@ class JobOptions:
             allow_pickle=allow_pickle,
         )
 
+    def with_tasks_per_child(self, most: int | None) -> JobOptions:
+        """With any limit, each task has its own process."""
+        if most is not None and operator.index(most) <= 0:
+            raise ValueError("max_tasks_per_child must be >= 1")
+        return dataclasses.replace(self, may_keep_process=most is None)
+
     @property
     def map_flags(self) -> list[str]:
         """For `conun job map`, without the budget."""

@@ -84,7 +84,7 @@ class Writes:
         manners = {name: one for name, one in self._manners.items() if os.path.isfile(f"{self._folder}{name}")}
         if manners:
             capturing.messages.add("written", "", manners)
-        self._stand_ins, self._sought = [], set()
+        self._stand_ins, self._sought, self._manners = [], set(), {}
 
     def _name_of(self, path: Any) -> str | None:
         """None outside the working folder."""
