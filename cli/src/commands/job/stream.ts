@@ -85,7 +85,8 @@ export async function streamCommand(given: Context, program: string, options: St
     const lab = await labFor(context, conun, staged, options);
     if (lab !== undefined) {
       isComplete = await runScheduled(given, { ...lab, inputs, reader }, options);
-      if (!isComplete || options.programKey === undefined || options.ownProcess) return;
+      // A job with files must report them again, so it cannot skip the loading.
+      if (!isComplete || options.programKey === undefined || options.ownProcess || options.files !== undefined) return;
       owned.move();
       keepLab(context, options, lab);
       return;
