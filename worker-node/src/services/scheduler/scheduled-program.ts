@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { describeError, type Hex } from "@conun/sdk";
-import { abortable, type Executable, steadyNow } from "@conun/sdk/internal";
+import { abortable, type Executable, hasCode, steadyNow } from "@conun/sdk/internal";
 import { isLost, unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
 import { WarningScanner } from "@conun/sdk/internal/pools";
 import {
@@ -118,6 +118,8 @@ export class ScheduledProgram implements Disposable {
     const resources = `${threads} ${memoryMib} ${seconds}`;
     if (this.#allowed.get(job) === resources) return;
     const accounts = directory.current?.users.find(({ name }) => name === job.user)?.accounts ?? [];
+    if (!accounts.some((account) => account.toLowerCase() === terms.requester.toLowerCase()))
+      throw new Error("The account that is to own the job's files is not one of its user's.");
     const refusal = containers.refusalOfScheduled({ accounts, program, threads, limits: limitsOf(task, terms) });
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     this.#allowed.set(job, resources);
@@ -149,15 +151,22 @@ export class ScheduledProgram implements Disposable {
       const { outcomes } = await computer.run({ tasks, needs: needsOf({ limits }, executable.traits), signal });
       return outcomes[0] as TaskOutcome;
     };
+    const failure = (reason: string): TaskOutcome => unstartedResult(reason, { limits: vmLimits(limits) });
     const failWithoutInput = (error: unknown): TaskOutcome => {
       if (!isLost(error)) throw error;
-      return unstartedResult("The task's input is no longer in storage.", { limits: vmLimits(limits) });
+      return failure("The task's input is no longer in storage.");
     };
-    const reading = this.#payloads.decode("input", task.input, signal);
-    const { kind, code, output, steps } = await reading.then(compute, failWithoutInput);
-    const head = { type: "result", kind, warnings: scanner?.finish() } as const;
-    const micros = Math.ceil((Number(steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
-    return { code, micros, output: await this.#payloads.encode(head, output, signal) };
+    const outcome = await this.#payloads.decode("input", task.input, signal).then(compute, failWithoutInput);
+    const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
+    const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
+      const head = { type: "result", kind, warnings: scanner?.finish() } as const;
+      return { code, micros, output: await this.#payloads.encode(head, output, signal) };
+    };
+    // Another attempt would be refused as well, so the task fails instead of being declined.
+    return report(outcome).catch((error: unknown) => {
+      if (!hasCode(error, "STORAGE_FULL", "STORAGE_TOO_LARGE", "STORAGE_DENIED")) throw error;
+      return report(failure(`The task has run, but storage refuses its result: ${describeError(error).message}`));
+    });
   }
 }
 
