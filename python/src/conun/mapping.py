@@ -125,7 +125,13 @@ def map(
     display = Display(progress, job.flags)
     key_flags = functools.partial(program_key_flags, job)
     choices = Choices(
-        flags, ordered, not return_exceptions, display, job.trial_seconds, allow_pickle=allow_pickle, key_flags=key_flags
+        flags,
+        ordered,
+        not return_exceptions,
+        display,
+        job.trial_seconds,
+        allow_pickle=allow_pickle,
+        key_flags=key_flags,
     )
     return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, parcel.seed)
 
