@@ -50,8 +50,6 @@ export const DEFERRED: readonly string[] = [
   "test/contracts/members-at-random.test.ts",
   "test/contracts/resolver-command.test.ts",
   "test/economics/economics.test.ts",
-  "test/guarantees/absent-requester.test.ts",
-  "test/guarantees/outage.test.ts",
   "test/onchain/floats.test.ts",
   "test/onchain/malformed.test.ts",
   "test/onchain/steps.test.ts",
