@@ -17,8 +17,8 @@ export interface Budget {
 
 /** The overhead is building what the tests read. */
 export const TEST_BUDGET: Budget = { minutes: 7, overhead: 0.2 };
-/** The overhead is the static checks, the demos, and filling the caches of engines and images. */
-export const CI_BUDGET: Budget = { minutes: 52, overhead: 10.5 };
+/** The overhead is the static checks, the demos, filling the caches, and a margin for records that are too low. */
+export const CI_BUDGET: Budget = { minutes: 52, overhead: 14 };
 /** The limit of `cpuSecondsOutsideCi`. */
 export const OUTSIDE_CI_CPU_SECONDS = 20_000;
 
