@@ -89,7 +89,7 @@ describe("a closed network's gateways", function () {
     const newest = async () =>
       state.isCaughtUp ? { head: Number(await ask("eth_blockNumber")), deployment } : undefined;
     const access = new Access({ folder, roster, ask, newest, now: () => Date.now() + ahead });
-    const current = { head: () => ({ number: 0 }), isCaughtUp: async () => true, rpc: { ask } };
+    const current = { head: () => ({ number: 0 }), delayedTime() {}, isCaughtUp: async () => true, rpc: { ask } };
     const { stop } = await startGateway({ folder, roster, access, chain: { current }, status: () => ({}) });
     // This process presents validators' credentials at 127.0.0.1, so users take another name.
     return { access, state, stop, url: `http://localhost:${folder.settings.port}` };

@@ -69,7 +69,11 @@ export async function openTrustedLab(node: ChainNode, administrator: Client): Pr
     () => true,
     () => 1,
   );
-  const chain = { head: () => ({ number: access.ledger.state.next - 1 }), isCaughtUp: async () => true };
+  const chain = {
+    head: () => ({ number: access.ledger.state.next - 1 }),
+    delayedTime() {},
+    isCaughtUp: async () => true,
+  };
   const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     // All clients share one address, so each request gets an allowance of its own.
     using usage = new Meter().open("127.0.0.1");

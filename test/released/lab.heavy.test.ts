@@ -41,11 +41,15 @@ for (const { commit, path, facts } of fixturesWith<LabFacts>("lab")) {
       expect(changed("usage", byName(facts.usage), byName(users))).to.deep.equal([]);
     });
 
+    // The recordings are old, so this is also a lab after a long outage, whose chain is far behind the clocks.
     it("runs the user's next job on the desktop that had joined its pool", async () => {
       await desktop.start("conun-worker start", { env: preloads() }).line(300);
       writeFileSync(join(laptop.folder, "next.txt"), "2000\n");
-      await conun(laptop, "job map primes.wasm --lines next.txt --pool lab --out next --yes");
+      const { jobId } = await conun(laptop, "job map primes.wasm --lines next.txt --pool lab --out next --yes");
       expect(readFileSync(join(laptop.folder, "next", "0.out"), "utf8")).to.equal("303\n");
+      const { spec, batches } = await conun(laptop, `job describe ${jobId}`);
+      const days = (spec.postingDeadline - batches[0].assignments[0].deadline) / 86_400;
+      expect(days, "a week, and the days that the chain may skip").to.be.above(10);
     });
   });
 }

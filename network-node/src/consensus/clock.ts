@@ -75,6 +75,12 @@ export class ChainClock {
     return Math.max(this.#last + 1, wanted);
   }
 
+  /** The time of a block that is made now, while the chain is behind this machine's clock. */
+  delayedTime(): number | undefined {
+    const time = Math.max(this.#last + 1, Math.floor(this.#reading()));
+    return time < Math.floor(this.#now.wall()) ? time : undefined;
+  }
+
   /** One second more is always right, so members whose clocks disagree still make blocks together. */
   accepts(time: number): boolean {
     if (time === this.#last + 1) return true;

@@ -1,12 +1,14 @@
 import { LOAD_METHOD } from "@conun/sdk/internal";
 import { JOIN_METHOD, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, FOLLOW_METHOD, RELAY_METHOD } from "@conun/sdk/protocol";
+import { toQuantity } from "ethers";
 import { LIMITS } from "./limits.ts";
 
 const costing = (points: number, methods: readonly string[]) => methods.map((method) => [method, points] as const);
 
+const SIMULATIONS = ["eth_call", "eth_estimateGas"];
 /** Methods that execute code or search. */
-const COSTLY = ["eth_call", "eth_estimateGas", "eth_getLogs", "eth_getBlockReceipts", "eth_feeHistory", "eth_getProof"];
+const COSTLY = [...SIMULATIONS, "eth_getLogs", "eth_getBlockReceipts", "eth_feeHistory", "eth_getProof"];
 
 /** Methods that the validator answers itself, mostly with a transaction that it pays for. */
 export const OWN_METHODS: readonly string[] = [
@@ -107,6 +109,16 @@ export function admit(value: unknown, head: number): Call | Refused {
     return refused(id, CODES.limit, `the block range is limited to ${LIMITS.logBlocks} blocks`);
   }
   return { jsonrpc: "2.0", id, method, params: [{ address, topics, blockHash, fromBlock, toBlock }] };
+}
+
+/**
+ * Gives a simulation on the pending block the chain's time. geth dates that block by its machine's clock, at which open
+ * deadlines seem to have passed after an outage.
+ */
+export function atTime(call: Call, time: number): Call {
+  const [transaction, block, state = null, overrides] = call.params;
+  if (block !== "pending" || !SIMULATIONS.includes(call.method)) return call;
+  return { ...call, params: [transaction, block, state, { time: toQuantity(time), ...Object(overrides) }] };
 }
 
 /** The blocks that a log filter names. */

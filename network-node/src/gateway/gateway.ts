@@ -48,7 +48,9 @@ export interface GatewayOptions {
   readonly folder: MemberFolder;
   readonly roster: Pick<Roster, "seats">;
   readonly upgrades?: Pick<Upgrades, "all"> | undefined;
-  readonly chain: { readonly current: Pick<Chain, "head" | "isCaughtUp" | "rpc" | "rawReceipts"> | undefined };
+  readonly chain: {
+    readonly current: Pick<Chain, "delayedTime" | "head" | "isCaughtUp" | "rpc" | "rawReceipts"> | undefined;
+  };
   /** The local address of a GraphQL server, while one runs. */
   readonly index?: (() => string | undefined) | undefined;
   /** Without it, everybody is admitted. */

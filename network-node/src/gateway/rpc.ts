@@ -14,7 +14,7 @@ import type { Usage } from "./usage.ts";
 
 export interface RpcParts {
   /** Undefined while it is started again. */
-  readonly chain: Pick<Chain, "head" | "isCaughtUp"> | undefined;
+  readonly chain: Pick<Chain, "delayedTime" | "head" | "isCaughtUp"> | undefined;
   readonly geth: GethCalls;
   readonly relay: Pick<Relay, "answer">;
   readonly usage: Usage;
@@ -36,7 +36,7 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
     const why = chain === undefined ? "its chain is started again" : "it catches up with the chain";
     return refuse(response, 503, CODES.down, `this validator is temporarily unavailable: ${why}`);
   }
-  const plan = parse(body, chain.head().number);
+  const plan = parse(body, chain.head().number, chain.delayedTime());
   if (!("steps" in plan)) return refuse(response, ...plan);
   usage.spend(plan.points);
 
@@ -90,14 +90,14 @@ async function withinQuota(planned: readonly Step[], { quota, caller }: RpcParts
   return { steps, denied };
 }
 
-function parse(body: Buffer, head: number): (Plan & { readonly isBatch: boolean }) | Problem {
+function parse(body: Buffer, head: number, time: number | undefined): (Plan & { readonly isBatch: boolean }) | Problem {
   try {
     const asked: unknown = JSON.parse(body.toString());
     const isBatch = Array.isArray(asked);
     const list: readonly unknown[] = isBatch ? asked : [asked];
     if (list.length === 0) return [400, CODES.request, "the batch is empty"];
     if (list.length > LIMITS.batch) return [413, CODES.limit, `a batch is limited to ${LIMITS.batch} calls`];
-    return { ...planOf(list, head), isBatch };
+    return { ...planOf(list, head, time), isBatch };
   } catch (error) {
     return [400, CODES.parse, `the request is ${error instanceof RangeError ? "nested too deeply" : "not JSON"}`];
   }

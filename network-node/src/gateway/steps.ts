@@ -1,4 +1,4 @@
-import { admit, blocksOf, type Call, type Id, isCostly, OWN_METHODS, pointsOf, type Refused } from "./calls.ts";
+import { admit, atTime, blocksOf, type Call, type Id, isCostly, OWN_METHODS, pointsOf, type Refused } from "./calls.ts";
 import { type Terms, termsOf } from "./transaction-terms.ts";
 
 /** A call that waits for its turn. It is kept as text, because parsed JSON can be many times larger. */
@@ -34,8 +34,12 @@ function kindOf(call: Call): Step["kind"] {
   return isCostly(call) ? "costly" : "simple";
 }
 
-/** @param head Number of the newest block. @throws RangeError for parameters that are nested too deeply. */
-export function planOf(list: readonly unknown[], head: number): Plan {
+/**
+ * @param head Number of the newest block.
+ * @param time Of the next block, if the chain is behind this machine's clock.
+ * @throws RangeError for parameters that are nested too deeply.
+ */
+export function planOf(list: readonly unknown[], head: number, time?: number): Plan {
   const plan = { steps: [] as Step[], relayed: [] as Queued[], refused: [] as Refused[], points: 0 };
   for (const value of list) {
     const call = admit(value, head);
@@ -48,7 +52,8 @@ export function planOf(list: readonly unknown[], head: number): Plan {
     const [raw] = call.params;
     const terms = kind === "send" ? { terms: termsOf(typeof raw === "string" ? raw : "") } : {};
     const blocks = call.method === "eth_getLogs" ? { blocks: blocksOf(raw, head) } : {};
-    const queued = { id: call.id, json: JSON.stringify(call), ...terms, ...blocks };
+    const json = JSON.stringify(time === undefined ? call : atTime(call, time));
+    const queued = { id: call.id, json, ...terms, ...blocks };
     const last = plan.steps.at(-1);
     if (OWN_METHODS.includes(call.method)) plan.relayed.push(queued);
     else if (last?.kind === kind && last.calls.length < STEP_CALLS[kind]) last.calls.push(queued);

@@ -43,6 +43,8 @@ export interface Chain extends Running {
   /** Its geth. */
   readonly rpc: Rpc;
   head(): Head;
+  /** See {@link ChainClock.delayedTime}. */
+  delayedTime(): number | undefined;
   /** The receipts of a block in their consensus encoding, as hexadecimal. */
   rawReceipts(block: number): Promise<readonly string[] | undefined>;
   /** Whether it has the contracts, and has fetched the blocks that were made while it was away. Never throws. */
@@ -122,6 +124,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   return {
     rpc: execution.rpc,
     head: () => head,
+    delayedTime: () => clock.delayedTime(),
     rawReceipts: (block) => askGethAdmin(admin, "debug_getRawReceipts", toQuantity(block)),
     isCaughtUp: () => (caughtUp ??= askCaughtUp()),
     connect: peerKeeper(settings, admin, peers),

@@ -10,7 +10,7 @@ import { usesNetworkPool } from "../request/check.ts";
 import { requireComparison } from "../verify/comparison.ts";
 import { requireConfidence } from "../verify/confidence.ts";
 import { viewChain } from "./chain-view.ts";
-import { planSpace } from "./plan.ts";
+import { type ChainView, planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
 import { requireAbleWorker } from "./pool-workers.ts";
 import { requireStepBounds } from "./step-bounds.ts";
@@ -21,6 +21,11 @@ import { DEFAULT_VOTERS, requireVoters } from "./voters.ts";
 const NATIVE_MEMORY_BYTES = 2 * 2 ** 30;
 /** On a network with its own pool, jobs queue behind other users' and wait for desktops that are in use or off. */
 const LAB_MATCH_SECONDS = 7 * 86_400;
+const HOUR = 3_600;
+
+/** Seconds, in whole hours, by which a chain is behind after an outage. It may skip them at once, with every deadline in them. */
+const lagOf = ({ now }: Pick<ChainView, "now">): number =>
+  HOUR * Math.max(0, Math.floor((Date.now() / 1000 - now) / HOUR));
 
 /** A job's limits, with the defaults that its program has in a pool. */
 export function limitsInPool(
@@ -53,7 +58,8 @@ export async function resolveOptions(
   const isDefault = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined });
   const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
-  const patient = shared && { timeouts: { ...given.timeouts, match: given.timeouts?.match ?? LAB_MATCH_SECONDS } };
+  const match = given.timeouts?.match ?? LAB_MATCH_SECONDS + lagOf(chain);
+  const patient = shared && { timeouts: { ...given.timeouts, match } };
   const needsVoters = chain.resolver === undefined && trust === undefined && given.replicas === undefined;
   const common = { ...given, ...patient, ...(needsVoters && { replicas: DEFAULT_VOTERS }) };
   if (reference === undefined) {
