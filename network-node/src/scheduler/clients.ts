@@ -65,7 +65,7 @@ export class Clients {
       if (obstacle === watcher.obstacle) continue;
       watcher.obstacle = obstacle;
       const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
-      cluster.send(watcher.peer, { type: "blocked", job: row.name, obstacle, detail });
+      cluster.send(watcher.peer, { type: "blocked", job: row.name, obstacle, detail, index: job.next?.index });
     }
   }
 
@@ -132,10 +132,15 @@ export class Clients {
     return undefined;
   }
 
-  #withdraw({ row }: Job, index: number): void {
+  #withdraw({ row, next, declined, watcher }: Job, index: number): void {
     const cluster = this.#cluster;
     const stored = cluster.table.unfinishedTask(row.id, index);
     if (stored === undefined) return;
+    // The tasks of a job may differ, so the following one is judged anew.
+    if (watcher?.obstacle && index === next?.index) {
+      declined.clear();
+      watcher.obstacle = null;
+    }
     const task = cluster.assigned.get(stored.id) ?? stored;
     cluster.apply(task, { type: "withdraw" });
     cluster.addResult(task, { code: WITHDRAWN, micros: 0, machine: "" }, new Uint8Array(0));

@@ -1,4 +1,12 @@
-import type { Obstacle, Offer, Resources, TaskResult, ToClient, ToMachine } from "@conun/sdk/internal/scheduler";
+import {
+  NO_OFFER,
+  type Obstacle,
+  type Offer,
+  type Resources,
+  type TaskResult,
+  type ToClient,
+  type ToMachine,
+} from "@conun/sdk/internal/scheduler";
 import type { Period } from "../access/periods.ts";
 import { appendLeaf, sha256 } from "./result-tree.ts";
 import { PARTS, Share } from "./share.ts";
@@ -83,8 +91,6 @@ export interface Machine {
   restsUntil: number;
 }
 
-const NOTHING: Offer = { threads: 0, memoryMib: 0 };
-
 export const limitMicrosOf = ({ threads, seconds }: Resources): number => threads * seconds * 1e6;
 
 export const canAfford = ({ quota, usedMicros, reservedMicros }: Account, task: Resources): boolean =>
@@ -131,8 +137,8 @@ export class Cluster {
 
   machine(name: string): Machine {
     return this.machines.getOrInsertComputed(name, () => {
-      const offline = { offer: NOTHING, peer: undefined, heardAt: this.now, restsUntil: 0 };
-      return { name, attempts: new Map(), short: new Set(), jobs: new Set(), used: { ...NOTHING }, ...offline };
+      const offline = { offer: NO_OFFER, peer: undefined, heardAt: this.now, restsUntil: 0 };
+      return { name, attempts: new Map(), short: new Set(), jobs: new Set(), used: { ...NO_OFFER }, ...offline };
     });
   }
 

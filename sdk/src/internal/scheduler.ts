@@ -1,5 +1,6 @@
 // Like index.ts, for a lab's scheduler and those who connect to it.
 
+export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
 export { JobSession } from "../scheduler/job-session.ts";
 export { type MachineJob, MachineSession, type MachineTask, type Outcome } from "../scheduler/machine-session.ts";
@@ -8,6 +9,7 @@ export {
   clientMessageSchema,
   type MachineMessage,
   machineMessageSchema,
+  NO_OFFER,
   type Obstacle,
   type Offer,
   type Resources,

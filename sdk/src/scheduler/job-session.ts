@@ -19,7 +19,7 @@ export interface JobSessionOptions {
   readonly fetched?: number;
   /** Gets each result once. When it returns, the server may delete the output. */
   onResult(result: TaskResult, output: Uint8Array): void;
-  onBlocked(obstacle: Obstacle | null, detail: string | undefined): void;
+  onBlocked(obstacle: Obstacle | null, detail: string | undefined, index: number | undefined): void;
   /** Is called when the server has stored further tasks. */
   onAccepted?(): void;
   /** Is called once, after the last result. */
@@ -125,7 +125,7 @@ export class JobSession {
         if (message.needsReply) this.#send?.({ type: "fetched", job: message.job, count: this.#fetched });
         break;
       case "blocked":
-        this.#options.onBlocked(message.obstacle, message.detail);
+        this.#options.onBlocked(message.obstacle, message.detail, message.index);
         break;
       default:
         this.#isOver = true;

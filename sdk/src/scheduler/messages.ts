@@ -38,6 +38,7 @@ const resourcesSchema = z.object({
 
 /** What the scheduler's tasks may use of a machine. */
 export type Offer = z.infer<typeof offerSchema>;
+export const NO_OFFER: Offer = { threads: 0, memoryMib: 0 };
 /** What a task needs, and its time limit. */
 export type Resources = z.infer<typeof resourcesSchema>;
 
@@ -88,8 +89,13 @@ export type ToClient = { readonly job: string } & (
   | { readonly type: "accepted"; readonly count: number }
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
-  /** `detail` names a machine that has declined the job, with its reason. */
-  | { readonly type: "blocked"; readonly obstacle: Obstacle | null; readonly detail: string | undefined }
+  /** `index` is that of the job's next task. `detail` names a machine that has declined the job, with its reason. */
+  | {
+      readonly type: "blocked";
+      readonly obstacle: Obstacle | null;
+      readonly detail: string | undefined;
+      readonly index: number | undefined;
+    }
   | { readonly type: "ended"; readonly isCancelled: boolean }
   | { readonly type: "refused"; readonly message: string }
 );

@@ -22,8 +22,8 @@ const HEADS = {
     outputBytes: size,
     storesFiles: z.boolean(),
   }),
-  /** The bytes are the task's input region. */
-  input: z.object({ type: z.literal("input") }),
+  /** The bytes are the task's input region, after a `job` payload if the task has a program and limits of its own. */
+  input: z.object({ type: z.literal("input"), descriptionBytes: size.optional() }),
   /** The bytes are the task's output. */
   result: z.object({
     type: z.literal("result"),

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
-import { trapName, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { trapName } from "@conun/vm/internal";
 import pLimit from "p-limit";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
@@ -16,10 +16,8 @@ import type { MapOptions } from "../../requester/options.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
 import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
-import { planSpace } from "../../requester/plan/plan.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
-import { limitsInPool, resolveOptions } from "../../requester/plan/resolve.ts";
-import { TIME_LIMIT } from "../../requester/plan/unmeasured.ts";
+import { resolveOptions } from "../../requester/plan/resolve.ts";
 import { withDetails } from "../../requester/pools/details.ts";
 import { warn } from "../../requester/request/accept.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
@@ -33,6 +31,7 @@ import { httpStorage } from "../../storage/http/http-storage.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import type { Storage } from "../../storage/storage.ts";
 import { SchedulerLink } from "./link.ts";
+import { termsOf, type Work } from "./task-terms.ts";
 
 export interface ScheduledJobParts {
   /** From `schedulerOf`. */
@@ -43,6 +42,13 @@ export interface ScheduledJobParts {
   readonly options: MapOptions;
   /** Gets each task's result once, unless the task was withdrawn. */
   readonly onResult: (result: StreamResult) => Promise<void>;
+}
+
+/** A task with a program and limits of its own. Its files must be in storage, and held for the job. */
+export interface OwnTask extends Work {
+  readonly input: TaskInput;
+  /** Gets the reason why the task cannot start. The task is withdrawn, and the job goes on. */
+  readonly onRefused: (error: unknown) => void;
 }
 
 /** Inputs are read only while the server has stored all but this many of them. */
@@ -71,6 +77,7 @@ export class ScheduledJob {
   /** The scheduler's indexes have no gaps for refused tasks. Both maps hold the tasks whose results are wanted. */
   readonly #indexes = new Map<number, number>();
   readonly #numbers = new Map<number, number>();
+  readonly #own = new Map<number, OwnTask>();
   #session: JobSession | undefined;
   #link: SchedulerLink | undefined;
   /** Resolves when all earlier messages are with the session. */
@@ -81,19 +88,13 @@ export class ScheduledJob {
   #downSince: number | undefined;
 
   constructor(parts: ScheduledJobParts) {
-    const { validator, program, options } = parts;
-    const limits = limitsInPool(options, program.traits);
-    const { pages, outputBytes } = planSpace({ limits });
+    const { validator, options } = parts;
     this.#parts = parts;
     this.#storage = httpStorage({ url: `${validator}/storage` });
     this.#payloads = new Payloads(this.#storage);
     this.#seed = chooseSeed(undefined, options);
-    this.#resources = {
-      threads: program.traits.resources.threads,
-      memoryMib: Math.ceil((Number(pages) * WASM_PAGE_BYTES) / 2 ** 20),
-      seconds: Math.ceil(limits.seconds ?? TIME_LIMIT.unknown),
-    };
-    this.#sending = this.#orCancel(this.#open(Number(outputBytes), limits.storesFiles));
+    this.#resources = termsOf(parts).resources;
+    this.#sending = this.#orCancel(this.#open());
     this.done = this.#run();
     this.done.catch(() => undefined);
   }
@@ -125,6 +126,16 @@ export class ScheduledJob {
     this.#inTurn((session) => this.#submit(session, number, input));
   }
 
+  /** Its program must have been published. @returns Its number. */
+  addOwn(task: OwnTask): number {
+    const number = this.skip();
+    this.#own.set(number, task);
+    this.#inTurn((session) =>
+      this.#submit(session, number, task.input).catch((error: unknown) => this.#refuse(number, error)),
+    );
+    return number;
+  }
+
   /** Takes the next number without adding a task. */
   skip(): number {
     return this.#count++;
@@ -133,6 +144,7 @@ export class ScheduledJob {
   withdraw(number: number): void {
     this.#inTurn((session) => {
       const index = this.#indexes.get(number);
+      this.#own.delete(number);
       if (index === undefined) return;
       this.#take(index);
       session.withdraw(index);
@@ -144,19 +156,24 @@ export class ScheduledJob {
     this.#inTurn((session) => session.end());
   }
 
-  async #open(outputBytes: number, storesFiles: boolean): Promise<void> {
-    const { validator, client, program, options } = this.#parts;
+  #describe(work: Work): Promise<Uint8Array> {
+    const { outputBytes, storesFiles } = termsOf(work);
+    const head = { type: "job", requester: signing(this.#parts.client).address, outputBytes, storesFiles } as const;
+    return this.#payloads.encode(head, work.program.bytes, this.#cancelled.signal);
+  }
+
+  async #open(): Promise<void> {
+    const { validator, program, options } = this.#parts;
     const { signal } = this.#cancelled;
     await program.publish?.(this.#storage, { ...options, signal });
-    const head = { type: "job", requester: signing(client).address, outputBytes, storesFiles } as const;
-    const description = await this.#payloads.encode(head, program.bytes, signal);
+    const description = await this.#describe(this.#parts);
     signal.throwIfAborted();
     this.#session = new JobSession({
       name: this.id,
       description,
       onAccepted: () => this.#onAccepted(),
       onResult: (result, output) => this.#receive(result, output),
-      onBlocked: (obstacle, detail) => void this.#orCancel(this.#explain(obstacle, detail)),
+      onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),
       onEnd: (outcome) => {
         if ("refusal" in outcome) this.#cancel(failure("QUOTA_EXCEEDED", shortLine(outcome.refusal, MAX_DETAIL)));
         else if (outcome.isCancelled) this.#cancel(failure("INVITATION_REFUSED", "The server has cancelled the job."));
@@ -200,11 +217,25 @@ export class ScheduledJob {
 
   async #submit(session: JobSession, number: number, input: TaskInput): Promise<number> {
     const region = inputRegion({ ...input, seed: input.seed ?? deriveSeed(input, number, this.#seed) });
-    const payload = await this.#payloads.encode({ type: "input" }, region, this.#cancelled.signal);
-    const index = session.submit(payload, this.#resources);
+    const own = this.#own.get(number);
+    const description = own && (await this.#describe(own));
+    const head = { type: "input", descriptionBytes: description?.length } as const;
+    const bytes = description === undefined ? region : Buffer.concat([description, region]);
+    const payload = await this.#payloads.encode(head, bytes, this.#cancelled.signal);
+    const index = session.submit(payload, this.#resourcesOf(number));
     this.#indexes.set(number, index);
     this.#numbers.set(index, number);
     return index;
+  }
+
+  #resourcesOf(number: number): Resources {
+    const own = this.#own.get(number);
+    return own === undefined ? this.#resources : termsOf(own).resources;
+  }
+
+  #refuse(number: number, error: unknown): void {
+    this.#own.get(number)?.onRefused(error);
+    this.withdraw(number);
   }
 
   /** @returns The number of a task whose result was wanted until now. */
@@ -226,7 +257,8 @@ export class ScheduledJob {
 
   async #resultOf(index: number, { code, micros }: TaskResult, encoded: Uint8Array): Promise<StreamResult> {
     const { validator, program } = this.#parts;
-    const steps = BigInt(Math.round(micros / this.#resources.threads));
+    const steps = BigInt(Math.round(micros / this.#resourcesOf(index).threads));
+    this.#own.delete(index);
     const resultWith = (kind: StreamResult["kind"], output: Uint8Array): StreamResult => {
       const trap = kind === "trapped" ? trapName(code) : undefined;
       return {
@@ -263,11 +295,23 @@ export class ScheduledJob {
     }
   }
 
+  /** Tasks start in order, so one with its own program fails instead of holding up the others. */
+  async #unblock(obstacle: Obstacle | null, detail: string | undefined, index = -1): Promise<void> {
+    const number = this.#numbers.get(index) ?? -1;
+    const own = this.#own.get(number);
+    if (own === undefined) {
+      if (this.#numbers.has(index)) await this.#explain(this.#parts, obstacle, detail);
+    } else if (obstacle === "machine" && detail !== undefined) {
+      this.#refuse(number, failure("POOL_UNFIT", `No machine accepts the task (${shortLine(detail, MAX_DETAIL)}).`));
+    } else await this.#explain(own, obstacle, detail).catch((error: unknown) => this.#refuse(number, error));
+  }
+
   /** @throws If waiting cannot help. */
-  async #explain(obstacle: Obstacle | null, detail: string | undefined): Promise<void> {
-    const { client, program, options } = this.#parts;
+  async #explain(work: Work, obstacle: Obstacle | null, detail: string | undefined): Promise<void> {
+    const { client } = this.#parts;
+    const { program, options } = work;
     if (obstacle === "quota") {
-      const { threads, seconds } = this.#resources;
+      const { threads, seconds } = termsOf(work).resources;
       const hours = Number(((threads * seconds) / 3_600).toPrecision(2));
       throw failure(
         "QUOTA_EXCEEDED",

@@ -1,18 +1,18 @@
-import { createHash } from "node:crypto";
 import { describeError, type Hex } from "@conun/sdk";
 import { abortable, type Executable, hasCode, steadyNow } from "@conun/sdk/internal";
-import { isLost, unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
+import { unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
 import { WarningScanner } from "@conun/sdk/internal/pools";
 import {
+  digestOf,
   keptUntil,
   type MachineJob,
   type MachineTask,
   type Outcome,
   type PayloadHead,
-  Payloads,
+  type Payloads,
 } from "@conun/sdk/internal/scheduler";
 import { CONTAINER_STEPS_PER_SECOND } from "@conun/sdk/runtimes";
-import { httpStorage, type Storage } from "@conun/sdk/storage";
+import type { Storage } from "@conun/sdk/storage";
 import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { Containers } from "../../runtime/containers.ts";
 import { type Task, type Outcome as TaskOutcome, vmLimits } from "../../runtime/execute.ts";
@@ -25,6 +25,13 @@ export interface ScheduledProgramParts
   readonly containers: Pick<Containers, "load" | "refusalOfScheduled">;
 }
 
+/** The storage service of the validator that runs the scheduler. */
+export interface LabStorage {
+  readonly url: string;
+  readonly storage: Storage;
+  readonly payloads: Payloads;
+}
+
 interface Described {
   readonly terms: PayloadHead<"job">;
   readonly program: Uint8Array;
@@ -32,20 +39,13 @@ interface Described {
 
 const MIB = 2 ** 20;
 
-const digestOf = (...parts: readonly (string | Uint8Array)[]): string =>
-  parts.reduce((hash, part) => hash.update(part), createHash("sha256")).digest("hex");
-
-/** Jobs with the same key share a {@link ScheduledProgram}. A user's name has no line break. */
-export const programKeyOf = ({ user, description }: MachineJob): string => digestOf(`${user}\n`, description);
-
-/** Runs the tasks of those jobs of one user that have the same description. The program is loaded for the first task. */
+/** Runs those tasks of one user that have the same description. The program is loaded for the first task. */
 export class ScheduledProgram implements Disposable {
   /** Steady milliseconds. Undefined while a task runs. */
   idleSince: number | undefined;
   readonly #parts: ScheduledProgramParts;
-  readonly #storageUrl: string;
-  readonly #storage: Storage;
-  readonly #payloads: Payloads;
+  readonly #lab: LabStorage;
+  readonly #description: Uint8Array;
   readonly #disposed = new AbortController();
   /** The resources that the owner's settings have last allowed for a job's tasks. */
   readonly #allowed = new WeakMap<MachineJob, string>();
@@ -53,25 +53,19 @@ export class ScheduledProgram implements Disposable {
   #executable: Promise<Executable> | undefined;
   #running = 0;
 
-  constructor(parts: ScheduledProgramParts, validator: string) {
+  constructor(parts: ScheduledProgramParts, lab: LabStorage, description: Uint8Array) {
     this.#parts = parts;
-    this.#storageUrl = `${validator}/storage`;
-    this.#storage = httpStorage({ url: this.#storageUrl, outputs: true });
-    this.#payloads = new Payloads(this.#storage);
+    this.#lab = lab;
+    this.#description = description;
   }
 
-  /** @returns Undefined if the signal has stopped the task. */
-  async run(task: MachineTask, signal: AbortSignal): Promise<Outcome | undefined> {
+  /** @param region Undefined if storage has lost it. @throws If this machine does not run the task. */
+  async run(task: MachineTask, region: Uint8Array | undefined, signal: AbortSignal): Promise<Outcome> {
     this.#running++;
     this.idleSince = undefined;
     try {
       const { terms, executable } = await abortable(this.#prepare(task), signal);
-      return await this.#run(task, terms, executable, signal);
-    } catch (cause) {
-      if (signal.aborted) return undefined;
-      const error = describeError(cause);
-      this.#parts.log.warn({ job: task.job.name, user: task.job.user, error }, "a scheduled task was declined");
-      return { refusal: error.message };
+      return await this.#run(task, region, terms, executable, signal);
     } finally {
       if (--this.#running === 0) this.idleSince = steadyNow();
     }
@@ -89,8 +83,8 @@ export class ScheduledProgram implements Disposable {
   async #prepare(task: MachineTask): Promise<Pick<Described, "terms"> & { readonly executable: Executable }> {
     const { containers, library } = this.#parts;
     const { signal } = this.#disposed;
-    const { name, user, description } = task.job;
-    this.#described ??= this.#payloads.decode("job", description, signal).then(
+    const { name, user } = task.job;
+    this.#described ??= this.#lab.payloads.decode("job", this.#description, signal).then(
       ({ head, bytes }) => ({ terms: head, program: bytes }),
       (error: unknown) => {
         this.#described = undefined;
@@ -102,7 +96,7 @@ export class ScheduledProgram implements Disposable {
     const source = {
       job: name,
       requester: `user ${user}`,
-      providers: [this.#storageUrl],
+      providers: [this.#lab.url],
       storesFiles: terms.storesFiles,
     };
     this.#executable ??= library.load(containers, program, source, signal).catch((error: unknown) => {
@@ -127,6 +121,7 @@ export class ScheduledProgram implements Disposable {
 
   async #run(
     task: MachineTask,
+    region: Uint8Array | undefined,
     terms: Described["terms"],
     executable: Executable,
     signal: AbortSignal,
@@ -140,10 +135,10 @@ export class ScheduledProgram implements Disposable {
       scanner.write(bytes);
     };
     const storeFiles: Task["storeFiles"] = (paths, options) => {
-      const place = { jobId: job.name as Hex, hint: "", storage: this.#storage, until: keptUntil() };
+      const place = { jobId: job.name as Hex, hint: "", storage: this.#lab.storage, until: keptUntil() };
       return uploadOutputs(client, { ...place, requester: terms.requester }, paths, options);
     };
-    const compute = async ({ bytes: input }: { readonly bytes: Uint8Array }): Promise<TaskOutcome> => {
+    const compute = async (input: Uint8Array): Promise<TaskOutcome> => {
       // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
       const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
       const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: seconds };
@@ -152,15 +147,11 @@ export class ScheduledProgram implements Disposable {
       return outcomes[0] as TaskOutcome;
     };
     const failure = (reason: string): TaskOutcome => unstartedResult(reason, { limits: vmLimits(limits) });
-    const failWithoutInput = (error: unknown): TaskOutcome => {
-      if (!isLost(error)) throw error;
-      return failure("The task's input is no longer in storage.");
-    };
-    const outcome = await this.#payloads.decode("input", task.input, signal).then(compute, failWithoutInput);
+    const outcome = region === undefined ? failure("The task's input is no longer in storage.") : await compute(region);
     const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
     const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
       const head = { type: "result", kind, warnings: scanner?.finish() } as const;
-      return { code, micros, output: await this.#payloads.encode(head, output, signal) };
+      return { code, micros, output: await this.#lab.payloads.encode(head, output, signal) };
     };
     // Another attempt would be refused as well, so the task fails instead of being declined.
     return report(outcome).catch((error: unknown) => {

@@ -1,9 +1,9 @@
 import { describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import {
-  type MachineJob,
   MachineSession,
   type MachineTask,
+  NO_OFFER,
   type Offer,
   type Outcome,
   SchedulerLink,
@@ -12,7 +12,8 @@ import type { Containers } from "../../runtime/containers.ts";
 import { NO_USAGE, type Usage } from "../../strategy/resources.ts";
 import type { LabShared } from "../directory-watch.ts";
 import type { Service } from "../service.ts";
-import { programKeyOf, ScheduledProgram, type ScheduledProgramParts } from "./scheduled-program.ts";
+import type { ScheduledProgramParts } from "./scheduled-program.ts";
+import { ScheduledPrograms } from "./scheduled-programs.ts";
 
 interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gate" | "signal" | "works"> {
   readonly containers: ScheduledProgramParts["containers"] & Pick<Containers, "capacity" | "status">;
@@ -21,23 +22,19 @@ interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gat
 }
 
 const TICK_MS = 250;
-/** A program stays loaded for this long after its last task. */
-const IDLE_MS = 60_000;
 /** A paused machine disconnects after this time, in which it returns the tasks that it has not started. */
 const PAUSING_MS = 2_000;
 const MIB = 2 ** 20;
-const NOTHING: Offer = { threads: 0, memoryMib: 0 };
 
 /** Runs the tasks that a lab's scheduler assigns to this machine: docs/design/scheduler.md. */
 export class SchedulerNode implements Service {
   readonly #parts: SchedulerNodeParts;
   readonly #session = new MachineSession({
-    offer: NOTHING,
+    offer: NO_OFFER,
     now: steadyNow,
     run: (task, done) => this.#run(task, done),
   });
-  readonly #keys = new WeakMap<MachineJob, string>();
-  readonly #programs = new Map<string, ScheduledProgram>();
+  readonly #programs: ScheduledPrograms;
   #validator = "";
   #link: SchedulerLink | undefined;
   #closing: Promise<void> | undefined;
@@ -48,6 +45,7 @@ export class SchedulerNode implements Service {
 
   constructor(parts: SchedulerNodeParts) {
     this.#parts = parts;
+    this.#programs = new ScheduledPrograms(parts);
   }
 
   get usage(): Usage {
@@ -68,10 +66,10 @@ export class SchedulerNode implements Service {
 
   async stop(): Promise<void> {
     clearInterval(this.#timer);
-    this.#session.setOffer(NOTHING);
+    this.#session.setOffer(NO_OFFER);
     this.#session.releaseAll();
     this.#disconnect();
-    for (const program of this.#programs.values()) program[Symbol.dispose]();
+    this.#programs[Symbol.dispose]();
     await this.#closing;
   }
 
@@ -86,16 +84,12 @@ export class SchedulerNode implements Service {
     const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
     if (isPaused || !isMember) this.#disconnect();
     else if (containers.status?.state === "ready") this.#connect();
-    for (const [key, program] of this.#programs) {
-      if (now - (program.idleSince ?? now) < IDLE_MS) continue;
-      program[Symbol.dispose]();
-      this.#programs.delete(key);
-    }
+    this.#programs.unloadIdle();
   }
 
   #offer(): Offer {
     const { computer, containers, directory, gate, isHeldBack } = this.#parts;
-    if (gate.hold !== undefined || directory.machine?.isDraining || isHeldBack()) return NOTHING;
+    if (gate.hold !== undefined || directory.machine?.isDraining || isHeldBack()) return NO_OFFER;
     const { threads, memoryBytes } = containers.capacity;
     const usedByMarket = Math.max(0, computer.running - this.#session.used.threads);
     return { threads: Math.max(0, threads - usedByMarket), memoryMib: Math.floor(memoryBytes / MIB) };
@@ -124,10 +118,8 @@ export class SchedulerNode implements Service {
   }
 
   #run(task: MachineTask, done: (outcome?: Outcome) => void): () => void {
-    const key = this.#keys.getOrInsertComputed(task.job, programKeyOf);
-    const program = this.#programs.getOrInsertComputed(key, () => new ScheduledProgram(this.#parts, this.#validator));
     const stopped = new AbortController();
-    void program.run(task, stopped.signal).then(done);
+    void this.#programs.run(this.#validator, task, stopped.signal).then(done);
     return () => stopped.abort();
   }
 }
