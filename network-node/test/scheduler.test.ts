@@ -6,6 +6,7 @@ import { volume } from "../../test/lib/volume.ts";
 import { rootOf } from "../src/scheduler/result-tree.ts";
 import { HOUR_MICROS, outputOf, SimulatedLab } from "./lib/scheduler-lab.ts";
 
+const DAY_MS = 86_400_000;
 const sha256 = (...parts) => hash("sha256", Buffer.concat(parts.map((part) => Buffer.from(part))), "buffer");
 
 /** The recursive definition in RFC 9162. */
@@ -49,6 +50,10 @@ describe("a lab's scheduler", () => {
         const { session, offer } = pick(lab.machines, at);
         session.setOffer({ ...offer, threads: at % (offer.threads + 1) });
       },
+      userWatches(lab, at) {
+        const client = pick(lab.clients, at);
+        if (client.session.accepted > 0) Object.assign(lab.addReader(client), { client });
+      },
       userWithdraws: (lab, at) => pick(lab.clients, at).withdraw(at >> 2),
       userCancels: (lab, at) => at % 8 === 0 && pick(lab.clients, at / 8).finish("cancel"),
     };
@@ -75,7 +80,7 @@ describe("a lab's scheduler", () => {
       }
       const row = lab.database.get("SELECT * FROM jobs WHERE name = ?", name);
       const micros = results.reduce((sum, result) => sum + result.micros, 0);
-      expect(row).to.include({ micros, results: results.length, input_bytes: 0, output_bytes: 0 });
+      expect(row).to.include({ micros, results: results.length, input_bytes: 0, output_bytes: 0, kept_bytes: 0 });
       const leaves = results.map(({ index, code, micros, machine, output }) => {
         const facts = Buffer.from(JSON.stringify([index, code, micros, machine]));
         return Buffer.concat([sha256(tasks[index].input), sha256(output), facts]);
@@ -84,7 +89,7 @@ describe("a lab's scheduler", () => {
       return micros;
     }
 
-    it("delivers and bills each task once, and keeps no data afterwards", function () {
+    it("delivers and bills each task once, and keeps no data two weeks later", function () {
       this.timeout(300_000);
       let failedCommits = 0;
       const property = fc.property(fc.array(move, { maxLength: 40, size: "max" }), (moves) => {
@@ -108,7 +113,10 @@ describe("a lab's scheduler", () => {
         const mendedAt = lab.now;
         lab.runUntil(() => lab.clients.every(({ outcome }) => outcome !== undefined), 3_000);
         expect(lab.now - mendedAt, "no task waits for its time limit").to.be.below(2 * 3_600_000);
-        lab.run(300);
+        lab.runUntil(() => lab.readers.every(({ outcome }) => outcome !== undefined));
+        const seen = ({ results }) => results.map(({ index, output }) => [index, output]);
+        for (const reader of lab.readers) expect(seen(reader)).to.deep.equal(seen(reader.client));
+        lab.run(15 * DAY_MS, DAY_MS);
 
         const billed = lab.clients.reduce((sum, client) => sum + expectEachTaskOnce(lab, client), 0);
         expect(lab.database.get("SELECT total(micros) AS micros FROM usage").micros).to.equal(billed);
@@ -234,6 +242,64 @@ describe("a lab's scheduler", () => {
       restored.clients.push(job);
       restored.run(300);
       expect(job.outcome.refusal).to.include("restored from a backup");
+    });
+  });
+
+  describe("with a job that others read or stop", () => {
+    it("gives its results again to its user and the administrator alone, for two weeks after they were fetched", () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(3, 1).finish();
+      lab.runUntil(() => job.outcome);
+      lab.run(13 * DAY_MS, DAY_MS);
+      const identities = [{ name: "ada" }, { name: "admin", isAdministrator: true }, { name: "bob" }];
+      const readers = identities.map((identity) => lab.addReader(job, identity));
+      lab.run(1_000);
+      expect(readers.map(({ results }) => results.length)).to.deep.equal([3, 3, 0]);
+      expect(readers[2].outcome.code).to.equal("JOB_PRIVATE");
+      lab.run(2 * DAY_MS, DAY_MS);
+      const late = lab.addReader(job);
+      lab.run(1_000);
+      expect(late.outcome.refusal).to.include("no longer keeps");
+    });
+
+    it("keeps results that only the administrator has read, and lets no reader change the job", () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(2, 1_000).finish();
+      lab.run(300);
+      job.isOffline = true;
+      const [reading, cancelling] = [1, 2].map(() => lab.addReader(job, { name: "admin", isAdministrator: true }));
+      cancelling.session.cancel();
+      lab.runUntil(() => reading.outcome);
+      lab.run(30 * DAY_MS, DAY_MS);
+      job.isOffline = false;
+      lab.runUntil(() => job.outcome);
+      expect([job.results.length, cancelling.outcome.code]).to.deep.equal([2, "JOB_PRIVATE"]);
+    });
+
+    it("deletes the oldest fetched results when their user needs the room", () => {
+      const lab = labOf(1);
+      lab.quota = { ...lab.quota, bytes: 5_000 };
+      const jobs = [1, 2, 3].map(() => {
+        const job = lab.addJob("ada").submit(2, 1, { padding: 1_000 }).finish();
+        lab.run(3_000);
+        return job;
+      });
+      const readers = jobs.map((job) => lab.addReader(job));
+      lab.run(1_000);
+      expect(readers.map(({ results }) => results.length)).to.deep.equal([0, 2, 2]);
+    });
+
+    it("lets the running tasks of a stopped job finish, also through a restart, unless it is stopped now", () => {
+      const lab = labOf(2);
+      const [gently, now] = ["ada", "bob"].map((user) => lab.addJob(user).submit(5, 60_000).finish());
+      lab.run(1_000);
+      lab.stop(gently, false);
+      lab.stop(now, true);
+      lab.run(300);
+      lab.restart();
+      lab.runUntil(() => gently.outcome && now.outcome, 1_000);
+      expect([gently.results.length, now.results.length, lab.starts.length]).to.deep.equal([1, 0, 2]);
+      expect([gently.outcome, now.outcome]).to.deep.equal([{ isCancelled: true }, { isCancelled: true }]);
     });
   });
 

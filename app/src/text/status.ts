@@ -157,6 +157,8 @@ export const stateWords = texts({
 export const causeWords = texts({
   en: {
     budget: "The quota reserved for this job does not cover more tasks now",
+    quota: "A task's time limit is more than is left of the user's quota",
+    storage: "Unfetched results fill the user's storage quota",
     "no-machines": "No machine has joined",
     starting: "about to start",
     loading: "loading the image or program",
@@ -176,6 +178,8 @@ export const causeWords = texts({
   },
   ko: {
     budget: "이 작업에 예약된 할당량으로는 지금 일감을 더 실행할 수 없습니다",
+    quota: "일감의 시간 제한이 사용자의 남은 할당량보다 큽니다",
+    storage: "아직 가져가지 않은 결과가 사용자의 저장 공간 할당량을 채웠습니다",
     "no-machines": "참여한 컴퓨터가 없습니다",
     starting: "곧 시작",
     loading: "프로그램을 불러오는 중",

@@ -4,7 +4,7 @@ import type { Duplex } from "node:stream";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/cli-kit/internal";
 import { PROTOCOL_HEADER, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { clientOf } from "@conun/sdk/internal/node";
-import { SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
+import { SCHEDULER_JOBS_PATH, SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
@@ -55,7 +55,7 @@ export interface GatewayOptions {
   readonly index?: (() => string | undefined) | undefined;
   /** Without it, everybody is admitted. */
   readonly access?: Access | undefined;
-  readonly scheduler?: Pick<SchedulerService, "accept" | "close"> | undefined;
+  readonly scheduler?: Pick<SchedulerService, "accept" | "answer" | "close"> | undefined;
   /** Signs with the validator's account. The gateway closes it when it stops. */
   readonly signer?: ReturnType<typeof lazyClient> | undefined;
   /** Hears that the network's pool could not be updated; that is tried again. */
@@ -130,6 +130,10 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     if (decisions !== undefined && isDecision(request, path)) {
       const isFromOtherSite = request.headers.origin !== undefined && !isKnownPage(request, validatorApps());
       return decisions.answer(request, response, { caller, isFromOtherSite, usage });
+    }
+    if (scheduler !== undefined && path === SCHEDULER_JOBS_PATH) {
+      spend(POINTS.index);
+      return scheduler.answer(request, response, place, caller);
     }
     if (path === "/index")
       return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });

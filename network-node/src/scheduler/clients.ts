@@ -1,17 +1,23 @@
 // What the scheduler does with its clients' messages, and what it tells them.
-import { type ClientMessage, WITHDRAWN } from "@conun/sdk/internal/scheduler";
-import type { Cluster, Job, Peer } from "./cluster.ts";
-import { obstacleOf } from "./placement.ts";
-import { hasEnded } from "./table.ts";
+import { type ClientMessage, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import { cancel, finishClosing } from "./cancellation.ts";
+import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
+import { noteFetched } from "./kept-outputs.ts";
+import { type Blockage, blockageOf } from "./placement.ts";
+import { hasEnded, type JobRow } from "./table.ts";
 
 type Message<Type> = Extract<ClientMessage, { type: Type }>;
-/** Why a request is refused, as a sentence for the user. */
-type Refusal = string | undefined;
+/** Why a request is refused, with a sentence for the user. */
+type Refusal = readonly [code: RefusalCode, message: string] | undefined;
 
 /** A client has at most this many unconfirmed results on their way. */
 const WINDOW = 1024;
 /** An open job takes no more tasks after this time without a client. Its tasks still finish. */
 const ABANDONED_AFTER_MS = 24 * 3_600_000;
+const LOST: Refusal = [
+  "JOB_UNKNOWN",
+  "The server has lost a part of this job, probably because it was restored from a backup.",
+];
 
 export class Clients {
   readonly #cluster: Cluster;
@@ -23,108 +29,144 @@ export class Clients {
   }
 
   receive(peer: Peer, message: ClientMessage, payload: Uint8Array): void {
-    const refusal = message.type === "open" ? this.#open(peer, message, payload) : this.#act(peer, message, payload);
-    if (refusal !== undefined) this.#refuse(peer, message.job, refusal);
+    const refusal = this.#answer(peer, message, payload);
+    if (refusal === undefined) return;
+    const [code, reason] = refusal;
+    this.#detach(peer, message.job);
+    this.#cluster.send(peer, { type: "refused", job: message.job, code, message: reason });
   }
 
   disconnect(peer: Peer): void {
-    for (const job of this.#opened.get(peer)?.values() ?? []) this.#detach(job);
+    for (const name of this.#opened.get(peer)?.keys() ?? []) this.#detach(peer, name);
     this.#opened.delete(peer);
   }
 
-  /** Tells a job's client of its new tasks and results, and of its end. */
+  /** Tells a job's clients of its new tasks and results, and of its end. */
   report(job: Job): void {
-    const cluster = this.#cluster;
-    const { row, watcher } = job;
-    if (watcher === undefined) return;
-    const { peer } = watcher;
-    if (watcher.accepted < row.tasks) cluster.send(peer, { type: "accepted", job: row.name, count: row.tasks });
-    watcher.accepted = row.tasks;
-    const until = Math.min(row.results, row.fetched + WINDOW);
-    for (const { bytes, ...result } of cluster.table.results(row.id, watcher.results, until)) {
-      const needsReply = ++watcher.results === until;
-      cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
-    }
-    if (!hasEnded(row) || row.fetched < row.results) return;
-    cluster.send(peer, { type: "ended", job: row.name, isCancelled: row.status === "cancelled" });
-    this.#detach(job);
+    finishClosing(this.#cluster, job);
+    for (const [peer, watcher] of job.watchers) this.#reportTo(peer, watcher, job);
   }
 
   /** Tells clients why their jobs stand still, and ends the jobs of users who were revoked or do not come back. */
   sweep(): void {
     const cluster = this.#cluster;
     for (const job of cluster.jobs.values()) {
-      const { row, watcher, share, account } = job;
-      if (account.quota.isRevoked && !hasEnded(row)) this.#cancel(job);
-      if (watcher === undefined) {
-        const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
-        if (row.status === "open" && isAbandoned) cluster.setStatus(job, "complete");
-        continue;
-      }
-      const obstacle = share.units > 0 ? null : (obstacleOf(cluster, job) ?? null);
-      if (obstacle === watcher.obstacle) continue;
-      watcher.obstacle = obstacle;
-      const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
-      cluster.send(watcher.peer, { type: "blocked", job: row.name, obstacle, detail, index: job.next?.index });
+      const { row, watchers, account } = job;
+      if (account.quota.isRevoked) cancel(cluster, job);
+      finishClosing(cluster, job);
+      const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
+      if (row.status === "open" && isAbandoned) cluster.setStatus(job, "complete");
+      for (const [peer, watcher] of watchers) this.#tellBlockage(peer, watcher, job, blockageOf(cluster, job));
     }
   }
 
-  #open(peer: Peer, { job: name, accepted, fetched }: Message<"open">, description: Uint8Array): Refusal {
+  #reportTo(peer: Peer, watcher: Watcher, job: Job): void {
     const cluster = this.#cluster;
-    const { table } = cluster;
-    const stored = table.job(peer.name, name);
-    const { tasks = 0, results = 0 } = (stored && cluster.jobs.get(stored.id)?.row) ?? stored ?? {};
-    if (accepted > tasks || fetched > results) {
-      return "The server has lost a part of this job, probably because it was restored from a backup.";
+    const { row } = job;
+    const isSealed = row.status !== "open";
+    if (watcher.accepted < row.tasks || watcher.isSealed !== isSealed) {
+      // A client that leaves once its tasks are stored must first hear that they cannot be paid.
+      const blockage = blockageOf(cluster, job);
+      if (blockage?.obstacle === "quota") this.#tellBlockage(peer, watcher, job, blockage);
+      cluster.send(peer, { type: "accepted", job: row.name, count: row.tasks, isSealed });
+      Object.assign(watcher, { accepted: row.tasks, isSealed });
     }
-    if (stored !== undefined && Buffer.compare(table.description(stored.id), description) !== 0) {
-      return "You already have another job of this name.";
+    const until = Math.min(row.results, watcher.confirmed + WINDOW);
+    for (const { bytes, ...result } of cluster.table.results(row.id, watcher.results, until)) {
+      const needsReply = ++watcher.results === until;
+      cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
     }
-    const job = cluster.load(stored ?? table.addJob(peer.name, name, description, cluster.now));
-    if (fetched < job.row.fetched) return `The job's first ${job.row.fetched} results have already been fetched.`;
-    if (job.watcher !== undefined && job.watcher.peer !== peer) {
-      this.#refuse(job.watcher.peer, name, "Another connection has opened this job.");
-    }
-    job.watcher = { peer, accepted, results: fetched, obstacle: null };
-    job.row.unwatchedSince = null;
-    this.#opened.getOrInsertComputed(peer, () => new Map()).set(name, job);
-    this.#free(job, fetched);
-    return undefined;
+    if (!hasEnded(row) || watcher.confirmed < row.results) return;
+    cluster.send(peer, { type: "ended", job: row.name, isCancelled: row.status === "cancelled" });
+    this.#detach(peer, row.name);
   }
 
-  #act(peer: Peer, message: Exclude<ClientMessage, { type: "open" }>, payload: Uint8Array): Refusal {
+  #tellBlockage(peer: Peer, watcher: Watcher, { row, next }: Job, blockage: Blockage | undefined): void {
+    const { obstacle = null, detail } = blockage ?? {};
+    if (obstacle === watcher.obstacle) return;
+    watcher.obstacle = obstacle;
+    this.#cluster.send(peer, { type: "blocked", job: row.name, obstacle, detail, index: next?.index });
+  }
+
+  #answer(peer: Peer, message: ClientMessage, payload: Uint8Array): Refusal {
+    if (message.type === "open") return this.#open(peer, message, payload);
+    if (message.type === "watch") return this.#watch(peer, message);
     const job = this.#opened.get(peer)?.get(message.job);
     // The client sent this before it heard of a refusal or of the job's end.
-    if (job?.watcher === undefined) return undefined;
+    if (job === undefined) return undefined;
+    if (message.type === "fetched") return this.#confirm(peer, job, message.count);
+    if (job.row.user !== peer.name) return ["JOB_PRIVATE", "Only the job's user can change it."];
     switch (message.type) {
       case "submit":
         return this.#submit(job, message, payload);
       case "end":
         if (job.row.status !== "open") return undefined;
-        if (message.tasks !== job.row.tasks) return `The job has ${job.row.tasks} tasks, not ${message.tasks}.`;
+        if (message.tasks !== job.row.tasks)
+          return ["ARGUMENT_INVALID", `The job has ${job.row.tasks} tasks, not ${message.tasks}.`];
         this.#cluster.setStatus(job, "complete");
         return undefined;
       case "withdraw":
         if (!hasEnded(job.row)) this.#withdraw(job, message.index);
         return undefined;
       case "cancel":
-        if (!hasEnded(job.row)) this.#cancel(job);
-        return undefined;
-      case "fetched":
-        if (message.count > job.watcher.results) return "The client confirmed results that it has not been sent.";
-        this.#free(job, message.count);
+        cancel(this.#cluster, job);
         return undefined;
     }
+  }
+
+  #open(peer: Peer, { job: name, title, accepted, fetched }: Message<"open">, description: Uint8Array): Refusal {
+    const { table, now } = this.#cluster;
+    const stored = table.job(peer.name, name);
+    if (stored === undefined && accepted + fetched > 0) return LOST;
+    if (stored !== undefined && Buffer.compare(table.description(stored.id), description) !== 0) {
+      return ["ARGUMENT_INVALID", "You already have another job of this name."];
+    }
+    const row = stored ?? table.addJob({ user: peer.name, name, title }, description, now);
+    return this.#attach(peer, row, { accepted, fetched });
+  }
+
+  #watch(peer: Peer, { job: name, user, fetched }: Message<"watch">): Refusal {
+    if (user !== peer.name && !peer.isAdministrator)
+      return ["JOB_PRIVATE", "Only its user and the administrator can read a job."];
+    const stored = this.#cluster.table.job(user, name);
+    return stored === undefined ? LOST : this.#attach(peer, stored, { accepted: 0, fetched });
+  }
+
+  #attach(peer: Peer, stored: JobRow, { accepted, fetched }: Pick<Message<"open">, "accepted" | "fetched">): Refusal {
+    const job = this.#cluster.load(stored);
+    const { row } = job;
+    if (accepted > row.tasks || fetched > row.results) return LOST;
+    if (fetched < row.freed)
+      return ["JOB_UNKNOWN", "The job's results were fetched earlier, and the server no longer keeps them."];
+    this.#detach(peer, row.name);
+    job.watchers.set(peer, { accepted, isSealed: false, results: fetched, confirmed: fetched, obstacle: null });
+    row.unwatchedSince = null;
+    this.#opened.getOrInsertComputed(peer, () => new Map()).set(row.name, job);
+    return this.#confirm(peer, job, fetched);
+  }
+
+  #confirm(peer: Peer, job: Job, count: number): Refusal {
+    const watcher = job.watchers.get(peer) as Watcher;
+    if (count > watcher.results) return ["ARGUMENT_INVALID", "The client confirmed results that it has not been sent."];
+    watcher.confirmed = Math.max(watcher.confirmed, count);
+    if (peer.name === job.row.user) noteFetched(this.#cluster, job, count);
+    this.#cluster.changedJobs.add(job);
+    return undefined;
   }
 
   #submit(job: Job, task: Message<"submit">, input: Uint8Array): Refusal {
     const cluster = this.#cluster;
     const { row, account } = job;
-    if (task.index < row.tasks || row.status === "cancelled") return undefined;
-    if (row.status !== "open") return "The job takes no more tasks.";
-    if (task.index > row.tasks) return `The job's next task has index ${row.tasks}, not ${task.index}.`;
+    if (task.index < row.tasks || row.status === "closing" || row.status === "cancelled") return undefined;
+    if (row.status !== "open") return ["ARGUMENT_INVALID", "The job takes no more tasks."];
+    if (task.index > row.tasks)
+      return ["ARGUMENT_INVALID", `The job's next task has index ${row.tasks}, not ${task.index}.`];
     if (account.inputBytes + input.length > account.quota.bytes) {
-      return `The inputs of your waiting tasks would exceed your storage quota of ${account.quota.bytes} bytes.`;
+      cancel(cluster, job);
+      return [
+        "QUOTA_EXCEEDED",
+        `The inputs of your waiting tasks would exceed your storage quota of ${account.quota.bytes} bytes.`,
+      ];
     }
     cluster.table.addTask(row.id, row.tasks++, task, input);
     cluster.addBytes(job, "inputBytes", input.length);
@@ -132,13 +174,13 @@ export class Clients {
     return undefined;
   }
 
-  #withdraw({ row, next, declined, watcher }: Job, index: number): void {
+  #withdraw({ row, next, declined, watchers }: Job, index: number): void {
     const cluster = this.#cluster;
     const stored = cluster.table.unfinishedTask(row.id, index);
     if (stored === undefined) return;
     // The tasks of a job may differ, so the following one is judged anew.
-    if (watcher?.obstacle && index === next?.index) {
-      declined.clear();
+    for (const watcher of index === next?.index ? watchers.values() : []) {
+      if (watcher.obstacle !== null) declined.clear();
       watcher.obstacle = null;
     }
     const task = cluster.assigned.get(stored.id) ?? stored;
@@ -146,33 +188,13 @@ export class Clients {
     cluster.addResult(task, { code: WITHDRAWN, micros: 0, machine: "" }, new Uint8Array(0));
   }
 
-  #cancel(job: Job): void {
-    const cluster = this.#cluster;
-    cluster.setStatus(job, "cancelled");
-    for (const task of cluster.assigned.values()) {
-      if (task.job !== job.row.id) continue;
-      for (const machine of task.state.machines) cluster.apply(task, { type: "release", machine });
-    }
-    cluster.findNext(job);
-    cluster.table.deleteInputs(job.row.id);
-    cluster.addBytes(job, "inputBytes", -job.row.inputBytes);
-  }
-
-  #free(job: Job, count: number): void {
-    job.row.fetched = Math.max(job.row.fetched, count);
-    this.#cluster.addBytes(job, "outputBytes", -this.#cluster.table.deleteOutputs(job.row.id, count));
-  }
-
-  #refuse(peer: Peer, name: string, message: string): void {
-    const job = this.#opened.get(peer)?.get(name);
-    if (job !== undefined) this.#detach(job);
-    this.#cluster.send(peer, { type: "refused", job: name, message });
-  }
-
-  #detach(job: Job): void {
-    if (job.watcher !== undefined) this.#opened.get(job.watcher.peer)?.delete(job.row.name);
-    job.watcher = undefined;
-    job.row.unwatchedSince = this.#cluster.now;
+  #detach(peer: Peer, name: string): void {
+    const opened = this.#opened.get(peer);
+    const job = opened?.get(name);
+    if (job === undefined) return;
+    opened?.delete(name);
+    job.watchers.delete(peer);
+    if (job.watchers.size === 0) job.row.unwatchedSince = this.#cluster.now;
     this.#cluster.changedJobs.add(job);
   }
 }

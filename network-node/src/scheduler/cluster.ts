@@ -10,7 +10,7 @@ import {
 import type { Period } from "../access/periods.ts";
 import { appendLeaf, sha256 } from "./result-tree.ts";
 import { PARTS, Share } from "./share.ts";
-import { hasEnded, type JobRow, type TaskRow, type TaskTable } from "./table.ts";
+import { hasEnded, type JobRow, type StoredBytes, type TaskRow, type TaskTable } from "./table.ts";
 import { type TaskEvent, transition } from "./transition.ts";
 
 /** One authenticated connection. */
@@ -18,6 +18,8 @@ export interface Peer {
   readonly role: "client" | "machine";
   /** The name of the user, or of the machine. */
   readonly name: string;
+  /** The administrator can read every user's results. */
+  readonly isAdministrator?: boolean | undefined;
 }
 
 export interface Outgoing {
@@ -30,13 +32,13 @@ export interface Quota {
   /** The thread-microseconds of the current period. */
   readonly micros: number;
   readonly period: Period;
-  /** The limit of the user's waiting inputs, and that of their unfetched outputs. */
+  /** The limit of the user's waiting inputs, and that of their outputs. */
   readonly bytes: number;
   /** The jobs of a user whose invitation has ended are cancelled. */
   readonly isRevoked?: boolean;
 }
 
-export interface Account extends Pick<JobRow, "inputBytes" | "outputBytes"> {
+export interface Account extends StoredBytes {
   readonly user: string;
   readonly share: Share;
   quota: Quota;
@@ -45,11 +47,13 @@ export interface Account extends Pick<JobRow, "inputBytes" | "outputBytes"> {
   reservedMicros: number;
 }
 
-/** The connection that gets a job's results, and what it has been told. */
+/** What a connection that gets a job's results has been told. */
 export interface Watcher {
-  readonly peer: Peer;
   accepted: number;
+  isSealed: boolean;
   results: number;
+  /** How many of those results it has confirmed. */
+  confirmed: number;
   obstacle: Obstacle | null;
 }
 
@@ -61,7 +65,7 @@ export interface Job {
   next: TaskRow | undefined;
   /** A moving average of its tasks' durations. */
   usualMs: number | undefined;
-  watcher: Watcher | undefined;
+  readonly watchers: Map<Peer, Watcher>;
   /** The machine that is being emptied for its next task, which needs several threads or much memory. */
   reservation: Machine | undefined;
   /** The machines that have declined it, by name. Each is asked again after its time. */
@@ -108,7 +112,7 @@ export class Cluster {
   readonly outbox: Outgoing[] = [];
   /** The time of the current transaction, in milliseconds since 1970. */
   now: number;
-  readonly #accounts = new Map<string, Account>();
+  readonly accounts = new Map<string, Account>();
   readonly #quotaOf: (user: string) => Quota;
 
   constructor(table: TaskTable, quotaOf: (user: string) => Quota, now: number) {
@@ -121,9 +125,9 @@ export class Cluster {
   load(row: JobRow): Job {
     const known = this.jobs.get(row.id);
     if (known !== undefined) return known;
-    const account = this.#accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
-    const unknown = { next: undefined, usualMs: undefined, watcher: undefined, reservation: undefined };
-    const job: Job = { row, account, share: new Share(), declined: new Map(), ...unknown };
+    const account = this.accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
+    const unknown = { next: undefined, usualMs: undefined, reservation: undefined };
+    const job: Job = { row, account, share: new Share(), declined: new Map(), watchers: new Map(), ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -147,7 +151,8 @@ export class Cluster {
   }
 
   findNext(job: Job): void {
-    job.next = hasEnded(job.row) ? undefined : this.table.firstQueued(job.row.id);
+    const { id, status } = job.row;
+    job.next = status === "open" || status === "complete" ? this.table.firstQueued(id) : undefined;
   }
 
   send(peer: Peer | undefined, message: Outgoing["message"], payload?: Uint8Array): void {
@@ -202,7 +207,7 @@ export class Cluster {
     this.setStatus(job, row.status);
   }
 
-  addBytes(job: Job, kind: "inputBytes" | "outputBytes", bytes: number): void {
+  addBytes(job: Job, kind: keyof StoredBytes, bytes: number): void {
     job.row[kind] += bytes;
     job.account[kind] += bytes;
     this.changedJobs.add(job);
@@ -220,7 +225,7 @@ export class Cluster {
 
   /** Reads the quotas again, and lets recent use and machines' refusals fade. */
   refresh(): void {
-    for (const account of this.#accounts.values()) {
+    for (const account of this.accounts.values()) {
       const quota = this.#quotaOf(account.user);
       if (quota.period.from !== account.quota.period.from) {
         account.usedMicros = this.table.usageIn(account.user, quota.period).micros;

@@ -7,12 +7,15 @@ export const SCHEDULER_FILE = "scheduler.db";
 
 const MIGRATIONS = [
   `CREATE TABLE jobs (
-    id INTEGER PRIMARY KEY, user TEXT NOT NULL, name TEXT NOT NULL,
+    id INTEGER PRIMARY KEY, user TEXT NOT NULL, name TEXT NOT NULL, title TEXT NOT NULL, created_at REAL NOT NULL,
     status TEXT NOT NULL DEFAULT 'open', tasks INTEGER NOT NULL DEFAULT 0, results INTEGER NOT NULL DEFAULT 0,
-    fetched INTEGER NOT NULL DEFAULT 0, micros INTEGER NOT NULL DEFAULT 0, peaks BLOB NOT NULL DEFAULT x'',
-    input_bytes INTEGER NOT NULL DEFAULT 0, output_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL,
-    UNIQUE (user, name));
-  CREATE INDEX live_jobs ON jobs (id) WHERE status IN ('open', 'complete');
+    failed INTEGER NOT NULL DEFAULT 0, fetched INTEGER NOT NULL DEFAULT 0, fetched_at REAL NOT NULL DEFAULT 0,
+    freed INTEGER NOT NULL DEFAULT 0, micros INTEGER NOT NULL DEFAULT 0, peaks BLOB NOT NULL DEFAULT x'',
+    input_bytes INTEGER NOT NULL DEFAULT 0, output_bytes INTEGER NOT NULL DEFAULT 0,
+    kept_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL, UNIQUE (name, user));
+  CREATE INDEX jobs_of_users ON jobs (user, id);
+  CREATE INDEX live_jobs ON jobs (id) WHERE status IN ('open', 'complete', 'closing');
+  CREATE INDEX kept_jobs ON jobs (fetched_at) WHERE kept_bytes > 0;
   CREATE TABLE descriptions (job INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE tasks (
     id INTEGER PRIMARY KEY, job INTEGER NOT NULL, "index" INTEGER NOT NULL, threads INTEGER NOT NULL,

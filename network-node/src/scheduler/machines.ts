@@ -90,6 +90,7 @@ function finish(
   const micros = Math.min(result.micros * task.threads, limitMicrosOf(task));
   cluster.addResult(task, { code: result.code, micros, machine: name }, output);
   const job = cluster.jobOf(task);
+  if (result.isFailure) job.row.failed++;
   const ms = micros / task.threads / 1000;
   job.usualMs = SMOOTHING * ms + (1 - SMOOTHING) * (job.usualMs ?? ms);
 }

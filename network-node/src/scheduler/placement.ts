@@ -35,13 +35,26 @@ const usableMachines = ({ machines, now }: Cluster): Machine[] =>
   [...machines.values()].filter(({ peer, restsUntil }) => peer !== undefined && restsUntil <= now);
 
 /** Why a job's next task would not start even if the lab were idle. */
-export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
+function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   const { next, account } = job;
   if (next === undefined) return undefined;
   if (!canAfford({ ...account, reservedMicros: 0 }, next)) return "quota";
   if (hasFullStorage(job)) return "storage";
   const hasMachine = cluster.machines.values().some((one) => one.peer !== undefined && suits(one, job, next));
   return hasMachine ? undefined : "machine";
+}
+
+export interface Blockage {
+  readonly obstacle: Obstacle;
+  /** A machine that has declined the job, with its reason. */
+  readonly detail: string | undefined;
+}
+
+/** Why a job stands still. Undefined while a task of it runs, or only waits for its turn. */
+export function blockageOf(cluster: Cluster, job: Job): Blockage | undefined {
+  const obstacle = job.share.units > 0 ? undefined : obstacleOf(cluster, job);
+  const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
+  return obstacle && { obstacle, detail };
 }
 
 /** The machine with the most room for a task, among those that suit it. */

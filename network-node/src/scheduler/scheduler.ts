@@ -1,15 +1,24 @@
 import type { ClientMessage, MachineMessage } from "@conun/sdk/internal/scheduler";
+import { cancel, close } from "./cancellation.ts";
 import { Clients } from "./clients.ts";
 import { Cluster, type Outgoing, type Peer, type Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
+import { freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
-import { balanceCopies, dispatch } from "./placement.ts";
-import { hasEnded, TaskTable } from "./table.ts";
+import { type Blockage, balanceCopies, blockageOf, dispatch } from "./placement.ts";
+import { hasEnded, type JobRow, TaskTable } from "./table.ts";
 
-/** A message that is valid for its peer's role, or the end of a connection. */
+/** A request to end a job early, from somebody who may. With `now`, its running tasks stop too. */
+export interface Stop {
+  readonly job: Pick<JobRow, "id">;
+  readonly now: boolean;
+}
+
+/** A message that is valid for its peer's role, the end of a connection, or a stop. */
 export type Incoming =
   | { readonly peer: Peer; readonly message: ClientMessage | MachineMessage; readonly payload: Uint8Array }
-  | { readonly peer: Peer; readonly message: "closed" };
+  | { readonly peer: Peer; readonly message: "closed" }
+  | Stop;
 
 /** How often the scheduler looks for what has changed with time alone. */
 export const SWEEP_MS = 1_000;
@@ -39,20 +48,33 @@ export class Scheduler {
     const cluster = this.#cluster;
     cluster.now = now;
     this.#database.transaction(() => {
-      for (const arrival of arrivals) this.#receive(arrival);
+      for (const arrival of arrivals) {
+        if ("peer" in arrival) this.#receive(arrival);
+        else this.#stop(arrival);
+      }
       dispatch(cluster);
       if (now - this.#sweptAt >= SWEEP_MS) this.#sweep();
       for (const job of cluster.changedJobs) {
         this.#clients.report(job);
         cluster.table.saveJob(job.row);
-        if (hasEnded(job.row) && job.watcher === undefined) cluster.jobs.delete(job.row.id);
+        if (hasEnded(job.row) && job.watchers.size === 0) cluster.jobs.delete(job.row.id);
       }
       cluster.changedJobs.clear();
     });
     return cluster.outbox.splice(0);
   }
 
-  #receive(arrival: Incoming): void {
+  blockageOf(id: number): Blockage | undefined {
+    const job = this.#cluster.jobs.get(id);
+    return job && blockageOf(this.#cluster, job);
+  }
+
+  #stop({ job: { id }, now }: Stop): void {
+    const job = this.#cluster.jobs.get(id);
+    if (job !== undefined) (now ? cancel : close)(this.#cluster, job);
+  }
+
+  #receive(arrival: Exclude<Incoming, Stop>): void {
     const { peer } = arrival;
     if (arrival.message === "closed") {
       if (peer.role === "client") this.#clients.disconnect(peer);
@@ -70,5 +92,6 @@ export class Scheduler {
     balanceCopies(cluster);
     dispatch(cluster);
     this.#clients.sweep();
+    freeOutputs(cluster);
   }
 }

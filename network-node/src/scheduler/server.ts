@@ -5,7 +5,8 @@ import { clientMessageSchema, machineMessageSchema, SCHEDULER_LIMITS } from "@co
 import { type WebSocket, WebSocketServer } from "ws";
 import type { Outgoing, Peer, Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
-import { type Incoming, Scheduler, SWEEP_MS } from "./scheduler.ts";
+import type { Blockage } from "./placement.ts";
+import { type Incoming, Scheduler, type Stop, SWEEP_MS } from "./scheduler.ts";
 
 export interface SchedulerServerOptions {
   readonly database: Database;
@@ -54,6 +55,17 @@ export class SchedulerServer implements Disposable {
     });
   }
 
+  /** @returns Whether the stop is on disk. */
+  stop(stop: Stop): boolean {
+    this.#arrivals.push(stop);
+    this.#process();
+    return this.#scheduler !== undefined;
+  }
+
+  blockageOf(job: number): Blockage | undefined {
+    return this.#scheduler?.blockageOf(job);
+  }
+
   [Symbol.dispose](): void {
     clearInterval(this.#ticking);
     this.#reset();
@@ -92,6 +104,7 @@ export class SchedulerServer implements Disposable {
 
   #process(): void {
     const { database, quotaOf, onError } = this.#options;
+    clearImmediate(this.#turn);
     this.#turn = undefined;
     try {
       this.#scheduler ??= new Scheduler(database, quotaOf, steadyNow());

@@ -1,4 +1,4 @@
-import type { IncomingMessage } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, describeError } from "@conun/sdk";
@@ -7,11 +7,14 @@ import type { Access, Standing } from "../access/access.ts";
 import { stateOf, totalOf } from "../access/ledger.ts";
 import { type Period, periodOf } from "../access/periods.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import { CODES } from "../gateway/calls.ts";
+import { refuse } from "../gateway/http.ts";
 import type { Logger } from "../log.ts";
 import { SchedulerAccounts } from "./accounts.ts";
 import type { Peer, Quota } from "./cluster.ts";
 import { Database, SCHEDULER_FILE } from "./database.ts";
 import { JOBS_AT_ONCE, StatementLedger } from "./ledger.ts";
+import { answerQuery } from "./queries.ts";
 import { SchedulerServer } from "./server.ts";
 import { STATEMENT_MICROS, Statements } from "./statements.ts";
 import { TaskTable, type Usage } from "./table.ts";
@@ -59,13 +62,22 @@ export class SchedulerService implements AsyncDisposable {
       stream.destroy();
       return true;
     }
-    this.#server ??= new SchedulerServer({
-      database: this.#database,
-      quotaOf: (user) => this.#quotaOf(user),
-      onError: (error) => this.#warn("the scheduler could not save its table", error),
-    });
-    this.#server.accept(request, stream, head, peer);
+    this.#openServer().accept(request, stream, head, peer);
     return true;
+  }
+
+  /** Answers a request for the list of jobs, or to end one. */
+  answer(request: IncomingMessage, response: ServerResponse, place: URL, standing: Standing): void {
+    const peer = peerOf(standing);
+    const caller = peer?.role === "client" ? peer : undefined;
+    if (!this.isOpen || this.#stopping.signal.aborted) refuse(response, 503, CODES.down, "the scheduler is closed");
+    else
+      answerQuery(request, response, {
+        place,
+        caller,
+        table: new TaskTable(this.#database),
+        server: this.#openServer(),
+      });
   }
 
   usageOf(user: string, period: Period): Usage {
@@ -86,6 +98,15 @@ export class SchedulerService implements AsyncDisposable {
     this.close();
     await this.#paying;
     this.#database[Symbol.dispose]();
+  }
+
+  #openServer(): SchedulerServer {
+    this.#server ??= new SchedulerServer({
+      database: this.#database,
+      quotaOf: (user) => this.#quotaOf(user),
+      onError: (error) => this.#warn("the scheduler could not save its table", error),
+    });
+    return this.#server;
   }
 
   #closeServer(): void {
@@ -154,5 +175,6 @@ export class SchedulerService implements AsyncDisposable {
 function peerOf({ user, machine }: Standing): Peer | undefined {
   if (machine !== undefined) return { role: "machine", name: machine.name };
   // The invitation that machines share is for joining only.
-  return user === undefined || user.machines !== undefined ? undefined : { role: "client", name: user.name };
+  if (user === undefined || user.machines !== undefined) return undefined;
+  return { role: "client", name: user.name, isAdministrator: user.isAdministrator };
 }

@@ -1,4 +1,4 @@
-import type { Resources, TaskResult } from "@conun/sdk/internal/scheduler";
+import type { JobStatus, Resources, TaskResult } from "@conun/sdk/internal/scheduler";
 import { dayOf, type Period } from "../access/periods.ts";
 import type { Database } from "./database.ts";
 import type { ResultLeaf } from "./result-tree.ts";
@@ -8,18 +8,25 @@ export interface JobRow {
   readonly id: number;
   readonly user: string;
   readonly name: string;
-  /** An open job takes tasks. A complete one has all its tasks, and a finished one all their results. */
-  status: "open" | "complete" | "finished" | "cancelled";
+  readonly title: string;
+  readonly createdAt: number;
+  status: JobStatus;
   tasks: number;
   results: number;
+  failed: number;
+  /** How many results its user has fetched, and when that number last grew. */
   fetched: number;
+  fetchedAt: number;
+  /** How many of those outputs have been deleted. */
+  freed: number;
   /** The billed thread-microseconds. */
   micros: number;
   /** Of the tree of its results. */
   peaks: Uint8Array;
-  /** Of the unfinished tasks' inputs, and of the unfetched outputs. */
+  /** Of the unfinished tasks' inputs, of the unfetched outputs, and of the fetched ones that are still kept. */
   inputBytes: number;
   outputBytes: number;
+  keptBytes: number;
   /** When its last client left. Null while it has one. */
   unwatchedSince: number | null;
 }
@@ -37,11 +44,14 @@ export interface Usage {
   readonly jobs: number;
 }
 
+export type StoredBytes = Pick<JobRow, "inputBytes" | "outputBytes" | "keptBytes">;
+
 type StoredTask = Omit<TaskRow, "state"> & Pick<TaskState, "status"> & Record<"machines" | "lost", string>;
 type Bytes = { readonly bytes: Uint8Array };
 
-const JOBS = `SELECT id, user, name, status, tasks, results, fetched, micros, peaks,
-  input_bytes AS inputBytes, output_bytes AS outputBytes, unwatched_since AS unwatchedSince FROM jobs`;
+const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
+  fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
+  kept_bytes AS keptBytes, unwatched_since AS unwatchedSince FROM jobs`;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
 export const hasEnded = ({ status }: Pick<JobRow, "status">): boolean =>
@@ -66,8 +76,9 @@ export class TaskTable {
     this.#database = database;
   }
 
-  addJob(user: string, name: string, description: Uint8Array, now: number): JobRow {
-    const id = this.#database.run("INSERT INTO jobs (user, name) VALUES (?, ?)", user, name);
+  addJob({ user, name, title }: Pick<JobRow, "user" | "name" | "title">, description: Uint8Array, now: number): JobRow {
+    const sql = "INSERT INTO jobs (user, name, title, created_at) VALUES (?, ?, ?, ?)";
+    const id = this.#database.run(sql, user, name, title, now);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
     this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
     this.addUsage(user, now, { micros: 0, jobs: 1 });
@@ -79,26 +90,34 @@ export class TaskTable {
   }
 
   liveJobs(): JobRow[] {
-    return this.#database.all(`${JOBS} WHERE status IN ('open', 'complete')`);
+    return this.#database.all(`${JOBS} WHERE status IN ('open', 'complete', 'closing') ORDER BY id`);
+  }
+
+  /** The newest jobs of one user, or of all. */
+  newestJobs(user: string | undefined, limit: number): JobRow[] {
+    if (user === undefined) return this.#database.all(`${JOBS} ORDER BY id DESC LIMIT ?`, limit);
+    return this.#database.all(`${JOBS} WHERE user = ? ORDER BY id DESC LIMIT ?`, user, limit);
+  }
+
+  /** Jobs whose names begin with a prefix. Those of this user come first. */
+  jobsNamed(prefix: string, user: string, limit: number): JobRow[] {
+    const sql = `${JOBS} WHERE name >= ? AND name < ? ORDER BY user != ?, id DESC LIMIT ?`;
+    return this.#database.all(sql, prefix, `${prefix}\x7f`, user, limit);
+  }
+
+  /** The jobs with kept outputs that were last fetched before a time, oldest first. */
+  keptJobs({ user, before }: { readonly user?: string; readonly before: number }, limit: number): JobRow[] {
+    const sql = `${JOBS} INDEXED BY kept_jobs WHERE kept_bytes > 0 AND fetched_at < ? AND user = coalesce(?, user)
+      ORDER BY fetched_at LIMIT ?`;
+    return this.#database.all(sql, before, user ?? null, limit);
   }
 
   saveJob(row: JobRow): void {
-    const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, fetched = ?, micros = ?, peaks = ?,
-      input_bytes = ?, output_bytes = ?, unwatched_since = ? WHERE id = ?`;
-    const { id, status, tasks, results, fetched, micros, peaks, inputBytes, outputBytes, unwatchedSince } = row;
-    this.#database.run(
-      sql,
-      status,
-      tasks,
-      results,
-      fetched,
-      micros,
-      peaks,
-      inputBytes,
-      outputBytes,
-      unwatchedSince,
-      id,
-    );
+    const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
+      input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ? WHERE id = ?`;
+    const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros];
+    const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
+    this.#database.run(sql, row.status, ...counts, ...bytes, row.fetchedAt, row.unwatchedSince, row.peaks, row.id);
   }
 
   description(job: number): Uint8Array {
@@ -155,11 +174,17 @@ export class TaskTable {
     this.#database.run("INSERT INTO outputs VALUES (?, ?, ?)", job, position, output);
   }
 
-  /** The unfetched results from one position up to, but not including, another. */
+  /** The results from one position up to, but not including, another. */
   results(job: number, from: number, until: number): (TaskResult & Bytes)[] {
     const sql = `SELECT position, "index", code, micros, machine, bytes FROM results JOIN outputs USING (job, position)
       WHERE job = ? AND position >= ? AND position < ? ORDER BY position`;
     return this.#database.all(sql, job, from, until);
+  }
+
+  /** The size of those results' outputs. */
+  outputBytes(job: number, from: number, until: number): number {
+    const sql = "SELECT total(length(bytes)) AS size FROM outputs WHERE job = ? AND position >= ? AND position < ?";
+    return (this.#database.get(sql, job, from, until) as { size: number }).size;
   }
 
   /** @returns The number of bytes that were freed. */
@@ -168,9 +193,10 @@ export class TaskTable {
     return this.#database.all<{ size: number }>(sql, job, until).reduce((sum, { size }) => sum + size, 0);
   }
 
-  storedBytes(user: string): Pick<JobRow, "inputBytes" | "outputBytes"> {
-    const sql = "SELECT total(input_bytes) AS inputBytes, total(output_bytes) AS outputBytes FROM jobs WHERE user = ?";
-    return this.#database.get(sql, user) as JobRow;
+  storedBytes(user: string): StoredBytes {
+    const sql = `SELECT total(input_bytes) AS inputBytes, total(output_bytes) AS outputBytes,
+      total(kept_bytes) AS keptBytes FROM jobs WHERE user = ?`;
+    return this.#database.get(sql, user) as StoredBytes;
   }
 
   addUsage(user: string, now: number, { micros, jobs }: Usage): void {

@@ -109,15 +109,33 @@ class Client {
   }
 }
 
+/** Gets the results of a job that another client has submitted. */
+class Reader {
+  results = [];
+
+  constructor(identity, { identity: { name: user }, name }) {
+    this.identity = { role: "client", ...identity };
+    this.session = new JobSession({
+      user,
+      name,
+      onResult: (result, output) => this.results.push({ ...result, output: `${Buffer.from(output)}` }),
+      onBlocked() {},
+      onEnd: (outcome) => Object.assign(this, { outcome }),
+    });
+  }
+}
+
 export class SimulatedLab {
   now = Date.parse("2030-05-01T12:00:00Z");
   quota = { micros: 30_864 * HOUR_MICROS, period: { from: 0, until: 2 ** 20 }, bytes: 2 ** 30 };
   machines = [];
   clients = [];
+  readers = [];
   starts = [];
   failedCommits = 0;
   #links = new Map();
   #closed = [];
+  #stops = [];
 
   constructor(database = new Database(":memory:")) {
     this.database = database;
@@ -132,6 +150,16 @@ export class SimulatedLab {
   addJob(user, name = `job-${this.clients.length}`) {
     this.clients.push(new Client(this, user, name));
     return this.clients.at(-1);
+  }
+
+  addReader(job, identity = job.identity) {
+    this.readers.push(new Reader(identity, job));
+    return this.readers.at(-1);
+  }
+
+  /** As the HTTP route does. */
+  stop({ name }, now) {
+    this.#stops.push({ job: this.database.get("SELECT id FROM jobs WHERE name = ?", name), now });
   }
 
   /** Ends a connection, and loses the messages on their way. The server may not notice until later. */
@@ -167,12 +195,13 @@ export class SimulatedLab {
     for (const machine of this.machines) machine.work();
     const arrivals = this.#closed.filter(({ at }) => at <= this.now).map(({ peer }) => ({ peer, message: "closed" }));
     this.#closed = this.#closed.filter(({ at }) => at > this.now);
-    for (const side of [...this.machines, ...this.clients]) {
+    for (const side of [...this.machines, ...this.clients, ...this.readers]) {
       if (side.isOffline) this.cut(side);
       else if (!this.#links.has(side)) this.#connect(side);
     }
     this.deliver();
     for (const { peer, up } of this.#links.values()) arrivals.push(...up.splice(0).map((sent) => ({ peer, ...sent })));
+    arrivals.push(...this.#stops.splice(0));
     try {
       const byPeer = new Map(this.#links.values().map((link) => [link.peer, link]));
       for (const sent of this.scheduler.process(arrivals, this.now)) byPeer.get(sent.peer)?.down.push(sent);

@@ -2,16 +2,24 @@
 
 export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
+export {
+  type JobQuery,
+  type JobStatus,
+  type JobSummary,
+  SCHEDULER_JOBS_PATH,
+} from "../scheduler/job-list.ts";
 export { JobSession } from "../scheduler/job-session.ts";
 export { type MachineJob, MachineSession, type MachineTask, type Outcome } from "../scheduler/machine-session.ts";
 export {
   type ClientMessage,
   clientMessageSchema,
+  jobNameSchema,
   type MachineMessage,
   machineMessageSchema,
   NO_OFFER,
   type Obstacle,
   type Offer,
+  type RefusalCode,
   type Resources,
   SCHEDULER_LIMITS,
   SCHEDULER_PATH,
@@ -20,5 +28,5 @@ export {
   type ToMachine,
   WITHDRAWN,
 } from "../scheduler/messages.ts";
-export { keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";
+export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";
 export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";

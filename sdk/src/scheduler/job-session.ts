@@ -3,6 +3,7 @@ import {
   type ClientMessage,
   clientMessageSchema,
   type Obstacle,
+  type RefusalCode,
   type Resources,
   SCHEDULER_LIMITS,
   type Send,
@@ -10,21 +11,34 @@ import {
   type ToClient,
 } from "./messages.ts";
 
-export interface JobSessionOptions {
-  readonly name: string;
-  /** What machines need to know to run the job's tasks. */
+/** A job that the session creates, unless it exists. */
+interface OwnJob {
+  /** What lists call it. */
+  readonly title?: string | undefined;
+  /** What machines need to know to run its tasks. */
   readonly description: Uint8Array;
+}
+
+/** An existing job, of which the session only gets the results. */
+interface WatchedJob {
+  readonly user: string;
+}
+
+export type JobOutcome = { readonly isCancelled: boolean } | { readonly refusal: string; readonly code: RefusalCode };
+
+export type JobSessionOptions = (OwnJob | WatchedJob) & {
+  readonly name: string;
   /** The counts of an earlier session's tasks and results, to go on where it stopped. */
   readonly accepted?: number;
   readonly fetched?: number;
-  /** Gets each result once. When it returns, the server may delete the output. */
-  onResult(result: TaskResult, output: Uint8Array): void;
+  /** Gets each result once. It counts as fetched when this returns, or when the promise that it returns resolves. */
+  onResult(result: TaskResult, output: Uint8Array): unknown;
   onBlocked(obstacle: Obstacle | null, detail: string | undefined, index: number | undefined): void;
-  /** Is called when the server has stored further tasks. */
-  onAccepted?(): void;
+  /** Is called when the server has stored further tasks, or knows that no more come. */
+  onAccepted?(isSealed: boolean): void;
   /** Is called once, after the last result. */
-  onEnd(outcome: { readonly isCancelled: boolean } | { readonly refusal: string }): void;
-}
+  onEnd(outcome: JobOutcome): void;
+};
 
 /** The server refuses an invalid message, and the session would send it again on each connection. */
 function requireValid(message: ClientMessage, what: string, { length }: Uint8Array): void {
@@ -53,7 +67,8 @@ export class JobSession {
     this.#submitted = options.accepted ?? 0;
     this.#accepted = this.#submitted;
     this.#fetched = options.fetched ?? 0;
-    requireValid(this.#opening, "The job's description", options.description);
+    const [message, description] = this.#opening();
+    requireValid(message, "The job's description", description);
   }
 
   /** The number of tasks that the server has on its disk. */
@@ -61,14 +76,17 @@ export class JobSession {
     return this.#accepted;
   }
 
-  get #opening(): ClientMessage {
-    return { type: "open", job: this.#options.name, accepted: this.#accepted, fetched: this.#fetched };
+  #opening(): [message: ClientMessage, description: Uint8Array] {
+    const options = this.#options;
+    const common = { job: options.name, fetched: this.#fetched };
+    if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
+    return [{ type: "open", title: options.title ?? "", accepted: this.#accepted, ...common }, options.description];
   }
 
   connect(send: Send<ClientMessage>): void {
     if (this.#isOver) return;
     this.#send = send;
-    send(this.#opening, this.#options.description);
+    send(...this.#opening());
     for (const [message, input] of this.#unaccepted.values()) send(message, input);
     for (const index of this.#withdrawn) this.withdraw(index);
     if (this.#ending !== undefined) send(this.#ending);
@@ -116,13 +134,10 @@ export class JobSession {
     switch (message.type) {
       case "accepted":
         for (; this.#accepted < message.count; this.#accepted++) this.#unaccepted.delete(this.#accepted);
-        this.#options.onAccepted?.();
+        this.#options.onAccepted?.(message.isSealed);
         break;
       case "result":
-        this.#withdrawn.delete(message.index);
-        this.#options.onResult(message, payload);
-        this.#fetched++;
-        if (message.needsReply) this.#send?.({ type: "fetched", job: message.job, count: this.#fetched });
+        this.#take(message, payload);
         break;
       case "blocked":
         this.#options.onBlocked(message.obstacle, message.detail, message.index);
@@ -131,8 +146,21 @@ export class JobSession {
         this.#isOver = true;
         this.#send = undefined;
         this.#options.onEnd(
-          message.type === "ended" ? { isCancelled: message.isCancelled } : { refusal: message.message },
+          message.type === "ended"
+            ? { isCancelled: message.isCancelled }
+            : { refusal: message.message, code: message.code },
         );
     }
+  }
+
+  #take(result: Extract<ToClient, { type: "result" }>, output: Uint8Array): void {
+    this.#withdrawn.delete(result.index);
+    const taking = this.#options.onResult(result, output);
+    const count = ++this.#fetched;
+    const confirm = (): void => {
+      if (result.needsReply) this.#send?.({ type: "fetched", job: result.job, count });
+    };
+    if (taking instanceof Promise) taking.then(confirm, () => undefined);
+    else confirm();
   }
 }

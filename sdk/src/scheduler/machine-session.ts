@@ -27,6 +27,8 @@ interface Result {
   readonly output: Uint8Array;
   /** The time for which the task has run. */
   readonly micros: number;
+  /** The code does not tell, because it also marks outputs that have attachments. */
+  readonly isFailure?: boolean | undefined;
 }
 
 /** A refusal is the reason why this machine does not run the task's job. */
@@ -57,11 +59,11 @@ interface Held {
 const MAX_WAIT_MS = 1_000;
 
 /** The server refuses a message beyond its limits, and the machine would send it again on each connection. */
-function withinLimits({ code, output, micros }: Result): Result {
+function withinLimits({ code, output, micros, isFailure }: Result): Result {
   const most = SCHEDULER_LIMITS.payloadBytes;
-  if (output.length <= most) return { code: code >>> 0, output, micros };
+  if (output.length <= most) return { code: code >>> 0, output, micros, isFailure };
   const message = `The task's output has ${output.length} bytes, but the limit is ${most}.`;
-  return { code: OUTPUT_TOO_LARGE, output: new TextEncoder().encode(message), micros };
+  return { code: OUTPUT_TOO_LARGE, output: new TextEncoder().encode(message), micros, isFailure: true };
 }
 
 /** A machine's side of the scheduler. It goes on without a connection, and keeps each result until the server has it. */
@@ -178,7 +180,8 @@ export class MachineSession {
 
   #report({ id, result }: Held): void {
     if (result === undefined) return;
-    this.#send?.({ type: "result", task: id, code: result.code, micros: result.micros }, result.output);
+    const { output, ...facts } = result;
+    this.#send?.({ type: "result", task: id, ...facts }, output);
   }
 
   #return(held: Held, message: MachineMessage): void {

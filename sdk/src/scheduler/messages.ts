@@ -13,6 +13,7 @@ export const SCHEDULER_LIMITS = {
   memoryMib: 2 ** 30,
   taskSeconds: 30 * 86_400,
   reasonLength: 500,
+  titleLength: 200,
   /** A silent peer is pinged after half of this time, and disconnected after all of it. */
   silenceMs: 10_000,
 } as const;
@@ -24,7 +25,9 @@ export const WITHDRAWN = -2;
 
 const count = z.int().nonnegative();
 /** A client chooses the name of its job. Each user has names of their own. */
-const job = z.string().regex(/^[\w-]{1,80}$/);
+export const jobNameSchema = z.string().regex(/^[\w-]{1,80}$/);
+const job = jobNameSchema;
+const title = z.string().max(SCHEDULER_LIMITS.titleLength);
 
 const offerSchema = z.object({
   threads: count.max(SCHEDULER_LIMITS.threads),
@@ -44,7 +47,9 @@ export type Resources = z.infer<typeof resourcesSchema>;
 
 export const clientMessageSchema = z.discriminatedUnion("type", [
   /** Creates a job or attaches to it, with the counts that the client has seen. The payload describes the job. */
-  z.object({ type: z.literal("open"), job, accepted: count, fetched: count }),
+  z.object({ type: z.literal("open"), job, title, accepted: count, fetched: count }),
+  /** Attaches to a user's job for its results alone. */
+  z.object({ type: z.literal("watch"), job, user: z.string(), fetched: count }),
   /** The payload is the task's input. */
   z.object({ type: z.literal("submit"), job, index: count, ...resourcesSchema.shape }),
   /** The job has this many tasks, and gets no more. */
@@ -63,7 +68,13 @@ export const machineMessageSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("hello"), ...offerSchema.shape, tasks: z.array(count) }),
   z.object({ type: z.literal("offer"), ...offerSchema.shape }),
   /** The payload is the task's output. */
-  z.object({ type: z.literal("result"), task: count, code: z.uint32().or(z.literal(OUTPUT_TOO_LARGE)), micros: count }),
+  z.object({
+    type: z.literal("result"),
+    task: count,
+    code: z.uint32().or(z.literal(OUTPUT_TOO_LARGE)),
+    micros: count,
+    isFailure: z.boolean().optional(),
+  }),
   /** The machine returns a task that has waited too long, or because it stops. */
   z.object({ type: z.literal("release"), task: count }),
   /** The machine returns a task that it has failed to run, or that its owner does not allow. */
@@ -75,6 +86,8 @@ export type MachineMessage = z.infer<typeof machineMessageSchema>;
 /** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine that suits it. */
 export type Obstacle = "quota" | "storage" | "machine";
 
+export type RefusalCode = "ARGUMENT_INVALID" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED";
+
 export interface TaskResult {
   /** Counts a job's results in the order of their arrival. */
   readonly position: number;
@@ -85,8 +98,8 @@ export interface TaskResult {
   readonly machine: string;
 }
 
-export type ToClient = { readonly job: string } & (
-  | { readonly type: "accepted"; readonly count: number }
+export type ToClient = { readonly job: string } /** A sealed job takes no more tasks. */ & (
+  | { readonly type: "accepted"; readonly count: number; readonly isSealed: boolean }
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
   /** `index` is that of the job's next task. `detail` names a machine that has declined the job, with its reason. */
@@ -97,7 +110,7 @@ export type ToClient = { readonly job: string } & (
       readonly index: number | undefined;
     }
   | { readonly type: "ended"; readonly isCancelled: boolean }
-  | { readonly type: "refused"; readonly message: string }
+  | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }
 );
 
 export type ToMachine =

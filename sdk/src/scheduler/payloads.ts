@@ -7,7 +7,7 @@ import type { Storage } from "../storage/storage.ts";
 import { SCHEDULER_LIMITS } from "./messages.ts";
 
 /** Storage keeps large payloads and the files of tasks for this long. */
-const KEPT_SECONDS = 14 * 86_400;
+export const KEPT_SECONDS = 14 * 86_400;
 const MAX_BYTES = 2 ** 31 - 1;
 const TRANSFER_MS = 3_600_000;
 
@@ -28,6 +28,7 @@ const HEADS = {
   result: z.object({
     type: z.literal("result"),
     kind: z.enum(["halted", "trapped"]),
+    steps: z.int().nonnegative(),
     warnings: z.record(z.string(), z.string()).optional(),
   }),
 };

@@ -11,6 +11,7 @@ import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts
 import type { JobState } from "../protocol/state.ts";
 import { leasesOf } from "../requester/track/leases.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
+import { type JobQuery, type JobSummary, listScheduledJobs } from "../scheduler/job-list.ts";
 import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
@@ -18,12 +19,15 @@ import { Names } from "./names.ts";
 import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
 import { atServices } from "./own-services.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
+import { queuedJobOf, scheduledTasksOn } from "./scheduled-jobs.ts";
 import { Streams } from "./streams.ts";
 import { isInQueue, isLeftBehind, taskCounts, tasksInHand } from "./tasks.ts";
 import type { HeldTasks, NetworkStatus, QueuedJob } from "./types.ts";
 
 /** The newest postings among which finished jobs are looked for. */
 const RECENT_POSTINGS = 100;
+/** The newest of a scheduler's unfinished jobs that are listed. */
+const SCHEDULED_JOBS = 1_000;
 
 export interface StatusOptions {
   /** The network's storage services. */
@@ -74,13 +78,19 @@ export class StatusReader {
       const jobs = await mapAtOnce(READS_AT_ONCE, [...queued], ([root, states]) =>
         this.#describeFamily(root, states, snapshot, signal),
       );
-      jobs.sort((a, b) => a.postedAt - b.postedAt);
-      const users = [...new Set(jobs.map(({ user }) => user))].sort();
       const held = heldTasks(jobs, snapshot);
+      const scheduled = await this.#scheduled(names, { of: "queue", limit: SCHEDULED_JOBS }, signal);
+      jobs.push(...scheduled.map((job) => queuedJobOf(job, names, workers)));
+      jobs.sort((a, b) => a.postedAt - b.postedAt);
+      const heldOn = (worker: HeardWorker): HeldTasks[] => [
+        ...(held.get(worker.operator) ?? []),
+        ...scheduledTasksOn(worker, scheduled),
+      ];
+      const users = [...new Set(jobs.map(({ user }) => user))].sort();
       return {
         time: now,
         ...(names.directory?.trusted === true && { trusted: true as const }),
-        machines: workers.map((worker) => machineOf(worker, held.get(worker.operator))),
+        machines: workers.map((worker) => machineOf(worker, heldOn(worker))),
         queue: users.map((user) => ({ user, jobs: jobs.filter((job) => job.user === user) })),
         omittedJobs,
       };
@@ -96,11 +106,22 @@ export class StatusReader {
       const newest = [...onePerStream.values()].slice(-RECENT_POSTINGS);
       this.#families.tree.add(jobs.posted);
       const finished = [...(await this.#byRoot(newest, jobs, signal))].filter(([root]) => !queued.has(root));
-      return mapAtOnce(READS_AT_ONCE, finished.reverse().slice(0, count), async ([root, members]) => {
+      const ofMarket = await mapAtOnce(READS_AT_ONCE, finished.reverse().slice(0, count), async ([root, members]) => {
         const states = await Promise.all(members.map(({ jobId }) => jobs.stateOf(jobId, now, signal)));
         return this.#describeFamily(root, states, snapshot, signal);
       });
+      const scheduled = (await this.#scheduled(snapshot.names, { of: "all", limit: RECENT_POSTINGS }, signal))
+        .filter(({ status }) => status === "finished" || status === "cancelled")
+        .map((job) => queuedJobOf(job, snapshot.names, []));
+      if (scheduled.length === 0) return ofMarket;
+      return [...ofMarket, ...scheduled].sort((a, b) => b.postedAt - a.postedAt).slice(0, count);
     });
+  }
+
+  async #scheduled({ directory }: Names, query: JobQuery, signal: AbortSignal | undefined): Promise<JobSummary[]> {
+    const { only, pools = [] } = this.#options;
+    const isInScope = only === undefined || pools.includes(directory?.pool?.id ?? 0);
+    return isInScope && directory?.scheduler !== undefined ? listScheduledJobs(directory.scheduler, query, signal) : [];
   }
 
   #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {

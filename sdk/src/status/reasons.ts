@@ -13,6 +13,8 @@ import type { BudgetShortage, WaitingReason } from "./types.ts";
 /** In the order in which reasons are listed. */
 const WORDS: Readonly<Record<WaitingCause, string>> = {
   budget: "the budget has too little free for another batch",
+  quota: "a task's time limit is more than is left of the user's quota",
+  storage: "unfetched results fill the user's storage quota",
   "no-machines": "no machine has joined",
   starting: "about to take a task",
   loading: "loading the image or program",

@@ -1,16 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
-import { trapName } from "@conun/vm/internal";
-import pLimit from "p-limit";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
-import { isLost, undelivered } from "../../files/stored-output.ts";
-import { exampleOf, LOG_WARNINGS, type LogWarnings } from "../../logs/warnings.ts";
-import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
-import { isOutage } from "../../outages/retry.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
@@ -18,30 +12,28 @@ import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { resolveOptions } from "../../requester/plan/resolve.ts";
-import { withDetails } from "../../requester/pools/details.ts";
 import { warn } from "../../requester/request/accept.ts";
-import type { StreamResult } from "../../requester/streams/types.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
 import { JobSession } from "../../scheduler/job-session.ts";
-import { type Obstacle, type Resources, type TaskResult, WITHDRAWN } from "../../scheduler/messages.ts";
-import { keptUntil, Payloads } from "../../scheduler/payloads.ts";
+import { type Obstacle, type Resources, SCHEDULER_LIMITS, type TaskResult } from "../../scheduler/messages.ts";
+import { describeObstacle, MAX_DETAIL } from "../../scheduler/obstacles.ts";
+import { keptUntil } from "../../scheduler/payloads.ts";
 import { shortLine } from "../../short-text.ts";
-import { steadyNow } from "../../steady-time.ts";
-import { httpStorage } from "../../storage/http/http-storage.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
-import type { Storage } from "../../storage/storage.ts";
+import { failureOf, givingUp } from "./job-troubles.ts";
 import { SchedulerLink } from "./link.ts";
+import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
 import { termsOf, type Work } from "./task-terms.ts";
 
-export interface ScheduledJobParts {
-  /** From `schedulerOf`. */
-  readonly validator: string;
+export interface ScheduledJobParts extends ResultReceiverParts {
   readonly client: Client;
   readonly program: LoadedProgram;
   /** The signal cancels the job. */
   readonly options: MapOptions;
-  /** Gets each task's result once, unless the task was withdrawn. */
-  readonly onResult: (result: StreamResult) => Promise<void>;
+  /** From {@link newJobId}. If the server has an open job of this id, the same tasks must be added again. */
+  readonly id?: JobId;
+  /** Whether the job goes on without this client, once the server has all its tasks. */
+  readonly isDetachable?: boolean;
 }
 
 /** A task with a program and limits of its own. Its files must be in storage, and held for the job. */
@@ -53,50 +45,58 @@ export interface OwnTask extends Work {
 
 /** Inputs are read only while the server has stored all but this many of them. */
 const MAX_UNACCEPTED = 1_024;
-const DELIVERIES_AT_ONCE = 8;
 /** How long a cancelled job waits for the server's confirmation. */
 const CANCELLING_MS = 5_000;
-const MAX_DETAIL = 600;
+
+export const newJobId = (): JobId => toHex(randomBytes(32)) as JobId;
 
 /** A job of a lab's scheduler, on its user's side: docs/design/scheduler.md. Tasks are numbered as they are added. */
 export class ScheduledJob {
-  readonly id = toHex(randomBytes(32)) as JobId;
-  /** Resolves after the last result. Rejects with what has cancelled the job. */
+  readonly id: JobId;
+  /** Resolves after the last result. Rejects with what has cancelled the job, or has detached this client. */
   readonly done: Promise<void>;
+  /** Whether the job goes on although {@link done} has rejected. */
+  isDetached = false;
   /** The thread-microseconds that its results have cost so far. */
   micros = 0;
   readonly #parts: ScheduledJobParts;
-  readonly #storage: Storage;
-  readonly #payloads: Payloads;
+  readonly #receiver: ResultReceiver;
   readonly #resources: Resources;
   readonly #seed: JobSeed;
   readonly #cancelled = new AbortController();
   readonly #ended = Promise.withResolvers<void>();
-  readonly #delivering = pLimit(DELIVERIES_AT_ONCE);
-  readonly #warned = new Set<string>();
+  readonly #sealed = Promise.withResolvers<void>();
   /** The scheduler's indexes have no gaps for refused tasks. Both maps hold the tasks whose results are wanted. */
   readonly #indexes = new Map<number, number>();
   readonly #numbers = new Map<number, number>();
+  readonly #withdrawn = new Set<number>();
   readonly #own = new Map<number, OwnTask>();
   #session: JobSession | undefined;
   #link: SchedulerLink | undefined;
   /** Resolves when all earlier messages are with the session. */
   #sending: Promise<unknown>;
-  #delivered: Promise<unknown> = Promise.resolve();
   #onAccepted = (): void => undefined;
   #count = 0;
-  #downSince: number | undefined;
+  #isSealed = false;
 
   constructor(parts: ScheduledJobParts) {
-    const { validator, options } = parts;
+    const { id = newJobId(), options } = parts;
+    this.id = id;
     this.#parts = parts;
-    this.#storage = httpStorage({ url: `${validator}/storage` });
-    this.#payloads = new Payloads(this.#storage);
+    this.#receiver = new ResultReceiver(parts, {
+      signal: this.#cancelled.signal,
+      abort: (reason) => this.#leave(reason),
+    });
     this.#seed = chooseSeed(undefined, options);
     this.#resources = termsOf(parts).resources;
     this.#sending = this.#orCancel(this.#open());
     this.done = this.#run();
     this.done.catch(() => undefined);
+  }
+
+  /** Resolves when the server has all tasks, and knows that no more come. Otherwise rejects as {@link done}. */
+  stored(): Promise<void> {
+    return Promise.race([this.#sealed.promise, this.done]);
   }
 
   /** Adds this many tasks, which may have files. They are read as the server stores them. */
@@ -107,8 +107,8 @@ export class ScheduledJob {
     this.#count += count;
     this.#inTurn(async (session) => {
       const { inputs, files, upload } = await collectFiles(program, searchedInputs(given, options), false);
-      await upload(this.#storage, signal);
-      await holdFiles(client, this.#storage, { jobId: this.id, until: keptUntil() }, files(), signal);
+      await upload(this.#receiver.storage, signal);
+      await holdFiles(client, this.#receiver.storage, { jobId: this.id, until: keptUntil() }, files(), signal);
       for await (const input of inputs) {
         const task = toTask(input, program.name);
         const index = await this.#submit(session, number++, typeof task === "function" ? await task() : task);
@@ -146,7 +146,8 @@ export class ScheduledJob {
       const index = this.#indexes.get(number);
       this.#own.delete(number);
       if (index === undefined) return;
-      this.#take(index);
+      this.#forget(number, index);
+      this.#withdrawn.add(index);
       session.withdraw(index);
     });
   }
@@ -159,42 +160,61 @@ export class ScheduledJob {
   #describe(work: Work): Promise<Uint8Array> {
     const { outputBytes, storesFiles } = termsOf(work);
     const head = { type: "job", requester: signing(this.#parts.client).address, outputBytes, storesFiles } as const;
-    return this.#payloads.encode(head, work.program.bytes, this.#cancelled.signal);
+    return this.#receiver.payloads.encode(head, work.program.bytes, this.#cancelled.signal);
   }
 
   async #open(): Promise<void> {
     const { validator, program, options } = this.#parts;
     const { signal } = this.#cancelled;
-    await program.publish?.(this.#storage, { ...options, signal });
+    await program.publish?.(this.#receiver.storage, { ...options, signal });
     const description = await this.#describe(this.#parts);
     signal.throwIfAborted();
     this.#session = new JobSession({
       name: this.id,
+      title: options.name?.slice(0, SCHEDULER_LIMITS.titleLength),
       description,
-      onAccepted: () => this.#onAccepted(),
+      onAccepted: (isSealed) => this.#noteAccepted(isSealed),
       onResult: (result, output) => this.#receive(result, output),
       onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),
       onEnd: (outcome) => {
-        if ("refusal" in outcome) this.#cancel(failure("QUOTA_EXCEEDED", shortLine(outcome.refusal, MAX_DETAIL)));
-        else if (outcome.isCancelled) this.#cancel(failure("INVITATION_REFUSED", "The server has cancelled the job."));
+        const error = failureOf(outcome);
+        if (error !== undefined) this.#cancel(error);
         this.#ended.resolve();
       },
     });
-    const onOpen = (): void => {
-      this.#downSince = undefined;
-    };
-    this.#link = new SchedulerLink(validator, this.#session, { onOpen, onError: (error) => this.#noteError(error) });
+    this.#link = new SchedulerLink(
+      validator,
+      this.#session,
+      givingUp((error) => this.#leave(error)),
+    );
+  }
+
+  #noteAccepted(isSealed: boolean): void {
+    this.#isSealed = isSealed;
+    // The refusal of a job that cannot be paid arrives just before, and cancels it first.
+    if (isSealed) setImmediate(() => this.#cancelled.signal.aborted || this.#sealed.resolve());
+    this.#onAccepted();
   }
 
   async #run(): Promise<void> {
     const { signal } = this.#parts.options;
-    const onAbort = (): void => this.#cancel(signal?.reason);
+    const onAbort = (): void => this.#leave(signal?.reason);
     signal?.addEventListener("abort", onAbort);
     if (signal?.aborted) onAbort();
     await this.#ended.promise;
-    await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#delivered]);
+    await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#receiver.delivered]);
     signal?.removeEventListener("abort", onAbort);
     this.#cancelled.signal.throwIfAborted();
+  }
+
+  /** This client cannot go on. */
+  #leave(reason: unknown): void {
+    if (this.#cancelled.signal.aborted) return;
+    this.isDetached = this.#parts.isDetachable === true && this.#isSealed;
+    if (this.isDetached) {
+      this.#cancelled.abort(reason);
+      this.#ended.resolve();
+    } else this.#cancel(reason);
   }
 
   #cancel(reason: unknown): void {
@@ -221,7 +241,7 @@ export class ScheduledJob {
     const description = own && (await this.#describe(own));
     const head = { type: "input", descriptionBytes: description?.length } as const;
     const bytes = description === undefined ? region : Buffer.concat([description, region]);
-    const payload = await this.#payloads.encode(head, bytes, this.#cancelled.signal);
+    const payload = await this.#receiver.payloads.encode(head, bytes, this.#cancelled.signal);
     const index = session.submit(payload, this.#resourcesOf(number));
     this.#indexes.set(number, index);
     this.#numbers.set(index, number);
@@ -238,61 +258,21 @@ export class ScheduledJob {
     this.withdraw(number);
   }
 
-  /** @returns The number of a task whose result was wanted until now. */
-  #take(index: number): number | undefined {
-    const number = this.#numbers.get(index);
-    this.#numbers.delete(index);
-    if (number !== undefined) this.#indexes.delete(number);
-    return number;
-  }
-
-  #receive(result: TaskResult, encoded: Uint8Array): void {
+  #receive(result: TaskResult, encoded: Uint8Array): Promise<void> {
+    const { index } = result;
+    // A job that is resumed has results of tasks that were not added again yet.
+    const number = this.#numbers.get(index) ?? index;
     this.micros += result.micros;
-    const number = this.#take(result.index);
-    if (number === undefined || result.code === WITHDRAWN || this.#cancelled.signal.aborted) return;
-    const deliver = async (): Promise<void> => this.#parts.onResult(await this.#resultOf(number, result, encoded));
-    const delivery = this.#orCancel(this.#delivering(deliver));
-    this.#delivered = this.#delivered.then(() => delivery);
+    this.#forget(number, index);
+    const receiving = this.#receiver.receive(this.#withdrawn.delete(index) ? undefined : number, result, encoded);
+    // The server confirms a cancellation only after the job's last result.
+    return receiving.catch((error: unknown) => (this.isDetached ? Promise.reject(error) : undefined));
   }
 
-  async #resultOf(index: number, { code, micros }: TaskResult, encoded: Uint8Array): Promise<StreamResult> {
-    const { validator, program } = this.#parts;
-    const steps = BigInt(Math.round(micros / this.#resourcesOf(index).threads));
-    this.#own.delete(index);
-    const resultWith = (kind: StreamResult["kind"], output: Uint8Array): StreamResult => {
-      const trap = kind === "trapped" ? trapName(code) : undefined;
-      return {
-        index,
-        kind,
-        code,
-        trap,
-        output,
-        steps,
-        check: "unchecked",
-        text: () => new TextDecoder().decode(output),
-      };
-    };
-    try {
-      const { head, bytes } = await this.#payloads.decode("result", encoded, this.#cancelled.signal);
-      const source = { storage: this.#storage, providers: [`${validator}/storage`] };
-      const result = withDetails(resultWith(head.kind, bytes), program.traits, source);
-      if (result.kind === "halted" && result.code === 0) this.#warnOf(index, head.warnings);
-      return result;
-    } catch (error) {
-      if (!isLost(error)) throw error;
-      return undelivered(resultWith("trapped", new Uint8Array(0)));
-    }
-  }
-
-  #warnOf(number: number, warnings: LogWarnings = {}): void {
-    for (const [kind, line] of Object.entries(warnings)) {
-      if (!Object.hasOwn(LOG_WARNINGS, kind) || this.#warned.has(kind)) continue;
-      this.#warned.add(kind);
-      warn(
-        this.#parts.options,
-        `task ${number} succeeded, but logged ${LOG_WARNINGS[kind]?.what}: "${exampleOf(line)}"`,
-      );
-    }
+  #forget(number: number, index: number): void {
+    this.#numbers.delete(index);
+    this.#indexes.delete(number);
+    this.#own.delete(number);
   }
 
   /** Tasks start in order, so one with its own program fails instead of holding up the others. */
@@ -309,7 +289,7 @@ export class ScheduledJob {
   /** @throws If waiting cannot help. */
   async #explain(work: Work, obstacle: Obstacle | null, detail: string | undefined): Promise<void> {
     const { client } = this.#parts;
-    const { program, options } = work;
+    const { options } = work;
     if (obstacle === "quota") {
       const { threads, seconds } = termsOf(work).resources;
       const hours = Number(((threads * seconds) / 3_600).toPrecision(2));
@@ -321,16 +301,14 @@ export class ScheduledJob {
         },
       );
     }
-    if (obstacle !== "machine") return;
-    await resolveOptions(client, program.traits, options).catch((error: unknown) => {
-      if (hasCode(error, "POOL_UNFIT")) throw error;
-    });
-    const why = detail === undefined ? "" : ` (${shortLine(detail, MAX_DETAIL)})`;
-    warn(options, `the job waits, because no machine can run its next task now${why}`);
+    if (obstacle === "machine") await requireFittingMachine(client, work);
+    if (obstacle !== null) warn(options, describeObstacle(obstacle, detail));
   }
+}
 
-  #noteError(error: Error): void {
-    this.#downSince ??= steadyNow();
-    if (!isOutage(error) || steadyNow() - this.#downSince > 1000 * LAB_OUTAGE_SECONDS) this.#cancel(error);
-  }
+/** @throws ConunError `POOL_UNFIT` if no machine of the lab could run such a task, even one that is off now. */
+export async function requireFittingMachine(client: Client, { program, options }: Work): Promise<void> {
+  await resolveOptions(client, program.traits, options).catch((error: unknown) => {
+    if (hasCode(error, "POOL_UNFIT")) throw error;
+  });
 }

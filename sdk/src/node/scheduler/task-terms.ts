@@ -12,7 +12,7 @@ export interface Work {
   readonly options: MapOptions;
 }
 
-interface TaskTerms {
+export interface TaskTerms {
   readonly resources: Resources;
   readonly outputBytes: number;
   readonly storesFiles: boolean;

@@ -12,7 +12,11 @@ type Bare = Omit<TaskResult, "batch" | "root" | "final">;
  * A result with its stored files, and if it failed, with its standard error and the reason. A deterministic program publishes
  * no log, because a replay gives it.
  */
-export function withDetails<Result extends Bare>(result: Result, traits: ProgramTraits, source: FileSource): Result {
+export function withDetails<Result extends Bare>(
+  result: Result,
+  traits: Pick<ProgramTraits, "diskBytes" | "isDeterministic">,
+  source: FileSource,
+): Result {
   if (traits.isDeterministic || !hasFailed(result)) return result;
   const parts = partsOf(result);
   return withStoredFiles(withParts(result, parts), parts.attachments, traits, source);

@@ -36,7 +36,7 @@ const withOutput = <Result>(result: Result, output: Uint8Array): Result => ({
 export function withStoredFiles<Result extends Pick<TaskResult, "stored">>(
   result: Result,
   lists: Pick<Attachments, "output" | "checkpoint">,
-  { diskBytes = DEFAULT_DISK_BYTES }: ProgramTraits,
+  { diskBytes = DEFAULT_DISK_BYTES }: Pick<ProgramTraits, "diskBytes">,
   source: FileSource,
 ): Result {
   const open = (text: string | undefined): (StoredFolder & { readonly stdout?: StoredFile }) | undefined => {

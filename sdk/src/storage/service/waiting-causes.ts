@@ -1,6 +1,8 @@
 /** `declined` is any other refusal of a worker; `no-report` is a machine that gives no reason. */
 export type WaitingCause =
   | "budget"
+  | "quota"
+  | "storage"
   | "no-machines"
   | "starting"
   | "loading"

@@ -1,6 +1,6 @@
 import { describeError, type Hex } from "@conun/sdk";
 import { abortable, type Executable, hasCode, steadyNow } from "@conun/sdk/internal";
-import { unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
+import { hasStoredOutput, unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
 import { WarningScanner } from "@conun/sdk/internal/pools";
 import {
   digestOf,
@@ -150,8 +150,9 @@ export class ScheduledProgram implements Disposable {
     const outcome = region === undefined ? failure("The task's input is no longer in storage.") : await compute(region);
     const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
     const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
-      const head = { type: "result", kind, warnings: scanner?.finish() } as const;
-      return { code, micros, output: await this.#lab.payloads.encode(head, output, signal) };
+      const head = { type: "result", kind, steps: Number(outcome.steps), warnings: scanner?.finish() } as const;
+      const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput({ kind, code });
+      return { code, micros, isFailure, output: await this.#lab.payloads.encode(head, output, signal) };
     };
     // Another attempt would be refused as well, so the task fails instead of being declined.
     return report(outcome).catch((error: unknown) => {

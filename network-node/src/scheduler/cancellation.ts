@@ -1,0 +1,29 @@
+// The two ways to end a job early. Its results so far stay.
+import type { Cluster, Job } from "./cluster.ts";
+import { hasEnded } from "./table.ts";
+
+/** Stops a job's running tasks, and drops the others. */
+export function cancel(cluster: Cluster, job: Job): void {
+  if (hasEnded(job.row)) return;
+  cluster.setStatus(job, "cancelled");
+  for (const task of cluster.assigned.values()) {
+    if (task.job !== job.row.id) continue;
+    for (const machine of task.state.machines) cluster.apply(task, { type: "release", machine });
+  }
+  cluster.findNext(job);
+  cluster.table.deleteInputs(job.row.id);
+  cluster.addBytes(job, "inputBytes", -job.row.inputBytes);
+}
+
+/** Starts no further task of a job, and lets the running ones finish. */
+export function close(cluster: Cluster, job: Job): void {
+  const hasStartedAll = job.row.status === "complete" && job.next === undefined;
+  if (hasEnded(job.row) || hasStartedAll) return;
+  cluster.setStatus(job, "closing");
+  cluster.findNext(job);
+}
+
+/** Ends a closing job once no machine holds a task of it. */
+export function finishClosing(cluster: Cluster, job: Job): void {
+  if (job.row.status === "closing" && job.share.units === 0) cancel(cluster, job);
+}

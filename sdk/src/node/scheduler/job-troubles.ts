@@ -1,0 +1,42 @@
+// What a job's client makes of an early end, and of a scheduler that does not answer.
+import type { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
+import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
+import { isOutage } from "../../outages/retry.ts";
+import type { JobOutcome } from "../../scheduler/job-session.ts";
+import type { RefusalCode } from "../../scheduler/messages.ts";
+import { MAX_DETAIL } from "../../scheduler/obstacles.ts";
+import { shortLine } from "../../short-text.ts";
+import { steadyNow } from "../../steady-time.ts";
+import type { LinkEvents } from "./link.ts";
+
+const HINTS: Partial<Record<RefusalCode, string>> = {
+  JOB_PRIVATE: "Ask the job's user for its results.",
+  JOB_UNKNOWN: "Repeat the job's command to compute its results again.",
+};
+
+/** Undefined if each task has its result. */
+export function failureOf(outcome: JobOutcome): ConunError | undefined {
+  if ("refusal" in outcome) {
+    const hint = HINTS[outcome.code];
+    return failure(outcome.code, shortLine(outcome.refusal, MAX_DETAIL), hint === undefined ? {} : { hint });
+  }
+  if (!outcome.isCancelled) return undefined;
+  return failure("NO_MATCH", "The job was cancelled before all its tasks had a result.", {
+    hint: "If they are still wanted, repeat the command. With the same --out, it computes only the missing results.",
+  });
+}
+
+/** Events that give a connection up at a refusal, and after an outage that has lasted too long. */
+export function givingUp(onFailure: (error: Error) => void): LinkEvents {
+  let downSince: number | undefined;
+  return {
+    onOpen() {
+      downSince = undefined;
+    },
+    onError(error) {
+      downSince ??= steadyNow();
+      if (!isOutage(error) || steadyNow() - downSince > 1000 * LAB_OUTAGE_SECONDS) onFailure(error);
+    },
+  };
+}
