@@ -131,8 +131,10 @@ describe("container jobs on the command line", () => {
       `exit code 3; output in ${path("out", ".failed", "a")}; standard error in ${log}; Why.`,
     ]);
     expect(await readFile(log, "utf8")).to.equal("no such model");
-    const state = { spec: { batchSize: 1, taskCount: 2n }, batches: new Map() };
-    await new ResultsFolder(path("out")).writeIndex(indexText(names, folder, state, "trust"), folder);
+    await new ResultsFolder(path("out")).writeIndex(
+      indexText(names, folder, () => undefined, "trust"),
+      folder,
+    );
     expect(await readFile(path("out", "index.csv"), "utf8")).to.match(/,guarantee\na,,3,.*,trust\nb,.*,unverified\n$/);
     expect(await hasOwnIndex(path("out"))).to.equal(true);
     await folder.remove(0);

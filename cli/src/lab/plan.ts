@@ -1,9 +1,17 @@
 /** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
 import { duration } from "@conun/cli-kit/internal";
 import type { Names } from "@conun/sdk/internal/status";
+import type { TaskTerms } from "@conun/sdk/internal/streams";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { confidenceWork, costBound, describeTasks } from "../commands/job/plan/plan-lines.ts";
-import { checksText, limitsText, MAY_DIFFER, type PoolPlan, readersText } from "../commands/job/plan/pool-plan.ts";
+import {
+  checksText,
+  limitsText,
+  MAY_DIFFER,
+  type PoolPlan,
+  readersText,
+  spaceText,
+} from "../commands/job/plan/pool-plan.ts";
 import { pairs, type Row } from "../output/output.ts";
 import { LAB_WORDS } from "./words.ts";
 
@@ -29,6 +37,19 @@ export function labPlan(plan: PoolPlan, names: Names): string {
     ["quota", `${usageText(expected, costBound(measured))}; only the time used counts`],
     ["checks", work ?? checksText(plan, names)],
     ["data", isPrivate && readers !== undefined ? `private; only you and ${readers} can read it` : dataText(isPrivate)],
+  ]);
+}
+
+/** The plan of a job that the lab's scheduler runs. */
+export function scheduledPlan(tasks: number, { resources, outputBytes, storesFiles }: TaskTerms, names: Names): string {
+  const space = spaceText(resources.memoryMib * 2 ** 20, storesFiles ? undefined : outputBytes);
+  return pairs([
+    ["tasks", `${tasks.toLocaleString("en")}, for pool ${names.pool(names.directory?.pool?.id ?? 0)}`],
+    ["limits", `${space} per task, for at most ${duration(resources.seconds)}`],
+    ...MAY_DIFFER,
+    ["quota", "only the time used counts"],
+    ["checks", "results are not checked"],
+    ["data", dataText(false)],
   ]);
 }
 

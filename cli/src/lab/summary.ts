@@ -11,11 +11,13 @@ import { LAB_WORDS } from "./words.ts";
 export const isAsTrusted = ({ isTrusted, outcome }: RunSummary["verdicts"][number]): boolean =>
   isTrusted === true && outcome === "unchecked";
 
+export const TRUSTED_MACHINES = "no result, because the lab's machines are trusted";
+
 export function checkedText(run: RunSummary): string {
   const { verdicts, bought, checked } = run;
   const isUnchecked = verdicts.length > 0 && verdicts.every(({ outcome }) => outcome === "unchecked");
   if (!isUnchecked || bought + checked.recomputed > 0) return evidenceText(run);
-  return verdicts.every(isAsTrusted) ? "no result, because the lab's machines are trusted" : "no result";
+  return verdicts.every(isAsTrusted) ? TRUSTED_MACHINES : "no result";
 }
 
 export const usedText = ({ settled, cost }: RunSummary): string => LAB_WORDS.amount(settled?.spent ?? cost);

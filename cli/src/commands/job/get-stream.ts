@@ -6,8 +6,11 @@ import type { Context } from "../../globals.ts";
 import { ownAddress } from "../wallet.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
+import { tellEnd } from "./scheduled.ts";
+import type { FoundJob } from "./scheduler/find.ts";
+import { awaitEnd, trustText, watched } from "./scheduler/source.ts";
 import { tellResults } from "./stream.ts";
-import { tell } from "./stream-events.ts";
+import { tell, tellResult } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
 import { watchReader } from "./stream-reader.ts";
 import type { RunSettings } from "./track/run.ts";
@@ -30,4 +33,25 @@ export async function streamJob(
   await tell(context, { event: "attached", jobId: job.id, imports, guarantee, pool, ours });
   const saveIn = ours ? savingFolder(options, job.spec, names.directory?.trusted === true) : undefined;
   await tellResults(context, conun, job, options, saveIn);
+}
+
+/** The same for a job of a lab's scheduler. */
+export async function streamScheduled(
+  given: Context,
+  job: FoundJob,
+  options: RunSettings & SaveOptions,
+): Promise<void> {
+  using reader = watchReader();
+  const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
+  const { id: jobId, names, isOwn: ours } = job;
+  const { imports = [] } = await readRecord(jobId);
+  const pool = names.directory?.pool?.id;
+  await tell(context, { event: "attached", jobId, imports, guarantee: trustText(names), pool, ours });
+  let micros = 0;
+  const cause = await awaitEnd(context, watched(job), options, (result) => {
+    micros += result.micros;
+    return tellResult(context, result, ours ? options.saveFiles : undefined);
+  });
+  if (cause !== undefined) throw cause;
+  await tellEnd(context, micros, true);
 }

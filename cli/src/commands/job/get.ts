@@ -1,8 +1,9 @@
+import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { streamJob } from "./get-stream.ts";
-import { attachJob } from "./job-id.ts";
+import { streamJob, streamScheduled } from "./get-stream.ts";
+import { attachJob, shortId } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
 import { privateReader } from "./private-reader.ts";
@@ -13,6 +14,9 @@ import { collect } from "./results/collect.ts";
 import { ResultsFolder } from "./results/folder.ts";
 import { checkFolder } from "./results/results.ts";
 import { refreshReused } from "./reuse/earlier-jobs.ts";
+import { collectScheduled } from "./scheduler/collect.ts";
+import { type FoundJob, findScheduled } from "./scheduler/find.ts";
+import { watched } from "./scheduler/source.ts";
 import { signerFor } from "./settle/get-signer.ts";
 
 export interface GetOptions extends WaitingOptions {
@@ -32,6 +36,8 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   // An external signer needs no password of ours.
   const isExternal = signs && context.config.signer !== undefined;
   await using reader = await connect(context, { signer: isExternal ? "required" : "optional" });
+  const scheduled = await findScheduled(context, reader, id);
+  if (scheduled !== undefined) return await getScheduled(context, reader, scheduled, options);
   const found = await attachJob(context, reader, id);
   const signer = isExternal ? reader : signs ? await signerFor(context, reader, found) : undefined;
   await using unlocked = signer === reader ? undefined : (signer ?? (await privateReader(context, reader, found)));
@@ -39,15 +45,35 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
   const settings = { ...options, settle: signer !== undefined, repost: { repost: false } };
   if (options.stream === true) return await streamJob(context, conun, job, settings);
-  const { part, folder, postedFor } = await readRecord(job.id);
-  // The results of a partial job belong beside those that it reused.
-  const out = options.out ?? (part && (folder ?? postedFor)) ?? folderOf(job.id);
-  await checkFolder(out, true);
-  if (options.join !== undefined) {
-    const state = await new ResultsFolder(out).read(context.signal);
-    const isShared = state !== undefined && runIndex(state, job.id) >= 0;
-    await joinLater(isShared ? latestRun(state).id : job.id, options.join, context.signal, state?.tables);
-  }
+  const out = await prepareFolder(context, job.id, options);
   const earlier = await refreshReused(context, conun, out, settings, job.id);
   await collect(context, conun, job, out, { ...settings, earlier });
+}
+
+async function getScheduled(context: Context, conun: Conun, job: FoundJob, options: GetOptions): Promise<void> {
+  if (isChecking(options)) throw cliError("USAGE", "The results of this job cannot be checked afterwards.");
+  if (options.stream === true) return await streamScheduled(context, job, options);
+  if (job.status === "open") {
+    const hint = "Repeat this command when it has all its tasks, or cancel it first.";
+    throw cliError("USAGE", `Job ${shortId(job.id)} is still getting tasks from the program that began it.`, { hint });
+  }
+  const out = await prepareFolder(context, job.id, options);
+  const earlier = await refreshReused(context, conun, out, { ...options, settle: false }, job.id);
+  await collectScheduled(context, watched(job), out, { ...options, revealed: false, earlier });
+}
+
+const isChecking = ({ check = 0, confidence }: GetOptions): boolean => check > 0 || confidence !== undefined;
+
+/** @returns The folder that takes the job's results. */
+async function prepareFolder({ signal }: Context, jobId: string, options: GetOptions): Promise<string> {
+  const { part, folder, postedFor } = await readRecord(jobId);
+  // The results of a partial job belong beside those that it reused.
+  const out = options.out ?? (part && (folder ?? postedFor)) ?? folderOf(jobId);
+  await checkFolder(out, true);
+  if (options.join !== undefined) {
+    const state = await new ResultsFolder(out).read(signal);
+    const isShared = state !== undefined && runIndex(state, jobId) >= 0;
+    await joinLater(isShared ? latestRun(state).id : jobId, options.join, signal, state?.tables);
+  }
+  return out;
 }

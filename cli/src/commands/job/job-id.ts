@@ -1,4 +1,6 @@
 import { failure, type Job, type JobId, type PostedJob, sameAddress } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
+import { listScheduledJobs, readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -10,6 +12,7 @@ import { ownAddress } from "../wallet.ts";
 
 /** Jobs that an error names. */
 const NAMED = 5;
+const ID_LENGTH = 66;
 
 /** A job's id as lists and hints have it. */
 export const shortId = (id: string): string => id.slice(0, 10);
@@ -22,10 +25,35 @@ export const shortId = (id: string): string => id.slice(0, 10);
  */
 export function attachJob(context: Context, conun: Conun, text: string): Promise<Job> {
   const { out, signal } = context;
-  return doing(out, `looking for the job${wordsFor(context).isLab ? "" : " on the chain"}`, false, async () => {
+  const attach = async (): Promise<Job> => {
     const { jobId, fromBlock } = await meantJob(context, conun, text);
     return conun.attach(jobId, { fromBlock, signal });
+  };
+  return doing(out, `looking for the job${wordsFor(context).isLab ? "" : " on the chain"}`, false, attach).catch(
+    async (error: unknown) => {
+      if (hasCode(error, "JOB_UNKNOWN")) await refuseScheduled(context, conun, text);
+      throw error;
+    },
+  );
+}
+
+/** Says so if a job is not on the market because the lab's scheduler runs it. */
+async function refuseScheduled({ signal }: Context, { client }: Conun, text: string): Promise<void> {
+  const validator = (await readNames(client, signal)).directory?.scheduler;
+  if (validator === undefined) return;
+  const [job] = await listScheduledJobs(validator, { prefix: idPrefixOf(text), limit: 1 }, signal);
+  if (job === undefined) return;
+  throw cliError("USAGE", `The lab's scheduler runs job ${shortId(job.name)}, and this command does not apply to it.`, {
+    hint: `\`${COMMAND} job describe\` shows its state. To compute its failed tasks again, repeat its command with the same --out.`,
   });
+}
+
+/** The beginning of an id, with `0x` and in lower case. @throws ConunError `ARGUMENT_INVALID` */
+export function idPrefixOf(text: string): string {
+  const digits = /^(?:0x)?([0-9a-f]{1,64})$/i.exec(text)?.[1];
+  if (digits !== undefined) return `0x${digits.toLowerCase()}`;
+  const hint = `Give an id prefix as printed by \`${COMMAND} job list\`, or the full id: 0x and 64 hexadecimal digits.`;
+  throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is not a job id.`, { hint });
 }
 
 /** As {@link attachJob}, but a whole id is taken as it is. */
@@ -34,13 +62,8 @@ export async function meantJob(
   conun: Conun,
   text: string,
 ): Promise<{ readonly jobId: JobId; readonly fromBlock?: number }> {
-  const digits = /^(?:0x)?([0-9a-f]{1,64})$/i.exec(text)?.[1];
-  if (digits === undefined) {
-    const hint = `Give an id prefix as printed by \`${COMMAND} job list\`, or the full id: 0x and 64 hexadecimal digits.`;
-    throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is not a job id.`, { hint });
-  }
-  const beginning = `0x${digits.toLowerCase()}`;
-  if (digits.length === 64) return { jobId: beginning as JobId };
+  const beginning = idPrefixOf(text);
+  if (beginning.length === ID_LENGTH) return { jobId: beginning as JobId };
   const found: PostedJob[] = [];
   for await (const job of conun.jobs({ signal: context.signal })) if (job.jobId.startsWith(beginning)) found.push(job);
   const [job, ...others] = found.length > 1 ? await oursFirst(context, conun, found) : found;
@@ -63,7 +86,7 @@ async function oursFirst(context: Context, conun: Conun, jobs: readonly PostedJo
   return ours.length > 0 ? ours : jobs;
 }
 
-function ambiguous(beginning: string, jobIds: readonly JobId[]): Error {
+export function ambiguous(beginning: string, jobIds: readonly JobId[]): Error {
   const named = jobIds.slice(-NAMED);
   const message = `${jobIds.length} jobs begin with ${beginning}; the newest are ${named.join(", ")}.`;
   return cliError("JOB_AMBIGUOUS", message, { details: { jobIds: named } });

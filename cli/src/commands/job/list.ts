@@ -3,7 +3,7 @@ import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address } from "@conun/sdk";
 import type { PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { threadHoursFigure } from "@conun/sdk/internal";
-import { chainTime, JobReports, leasesOf, type Names, readNames } from "@conun/sdk/internal/status";
+import { chainTime, JobReports, leasesOf, type Names, readNames, STATEMENT_PROGRAM } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -15,6 +15,7 @@ import { jobNames, postingOf } from "./job-names.ts";
 import { streamColumns, withStreamsFolded } from "./list-streams.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
+import { scheduledRows } from "./scheduler/list.ts";
 import { type Relation, relationsOf } from "./track/family.ts";
 import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
 import { isInStream, readWholeTree } from "./track/task-stream.ts";
@@ -37,6 +38,9 @@ export interface ListedJob extends PastJob, Relation {
   readonly guarantee?: (Guarantee & { readonly summary: string }) | undefined;
 }
 
+/** A scheduler's job has no batches and no budget. */
+export type JobRow = Pick<ListedJob, "id" | "name" | "state" | "postedAt" | "tasks" | "spent"> & Partial<ListedJob>;
+
 /** The longest time for which storage is asked how tasks ended. */
 const FAILURES_MS = 5_000;
 const ENDED: readonly (Standing | undefined)[] = ["done", "not final", "incomplete"];
@@ -51,18 +55,25 @@ export async function listCommand(
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const told = await conun.history.jobs({ requester, first: options.limit, signal });
-  const jobs = await listed(context, conun, told, requester);
+  const ofMarket = await listed(context, conun, told, requester);
   for (const earlier of (await conun.earlier()).toReversed()) {
-    const first = options.limit - jobs.length;
+    const first = options.limit - ofMarket.length;
     if (first > 0)
-      jobs.push(
+      ofMarket.push(
         ...(await listed(context, earlier, await earlier.history.jobs({ requester, first, signal }), requester)),
       );
   }
+  const isOwn = requester !== undefined && options.requester === undefined;
+  const scheduled = await scheduledRows(
+    await readNames(conun.client, signal),
+    { ...options, requester, isOwn },
+    signal,
+  );
+  const jobs: JobRow[] = [...ofMarket, ...scheduled];
+  if (scheduled.length > 0) jobs.sort((a, b) => b.postedAt - a.postedAt).splice(options.limit);
   signal.throwIfAborted();
   const { isLab } = wordsFor(context);
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
-  const isOwn = requester !== undefined && options.requester === undefined;
   const none = isOwn ? `you have no jobs; \`${COMMAND} job list --all\` lists those of all users` : "no jobs";
   const list = jobs.length === 0 ? none : describeJobs(jobs, { requesters: requester === undefined, isLab });
   context.out.result(
@@ -100,11 +111,13 @@ async function listed(
   const titles = await jobNames(context, conun.client);
   const { storage = [] } = await networkOf(context);
   const reports = names.directory && storage.length > 0 ? new JobReports(conun.client, storage) : undefined;
-  return Promise.all(
-    jobs.map(async (job, index) => {
+  const rows = await Promise.all(
+    jobs.map(async (job, index): Promise<ListedJob | undefined> => {
+      const posted = attached[index];
+      // It only pays for a job of the scheduler, which has a row of its own.
+      if (posted?.spec.programId === STATEMENT_PROGRAM) return undefined;
       const record = await readRecord(job.id).catch(unknown);
       const name = record?.program;
-      const posted = attached[index];
       const found = await posted?.guarantee({ signal }).catch(unknown);
       const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec, names) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
@@ -127,6 +140,7 @@ async function listed(
       return { ...row, failed: isReadable && reports ? await failedTasks(reports, job, signal) : undefined };
     }),
   );
+  return rows.filter((row) => row !== undefined);
 }
 
 async function isComputed(context: Context, job: Job, names: Names): Promise<boolean> {
@@ -143,11 +157,11 @@ async function failedTasks(reports: JobReports, { id }: PastJob, signal: AbortSi
   return tally === undefined || (tally.failed === 0 && tally.finished > 0) ? undefined : tally.failed;
 }
 
-function stateText({ state, failed, isComputed }: ListedJob): string {
+function stateText({ state, failed, isComputed, batches }: JobRow): string {
   if (failed) return `${state === "done" ? "" : `${state}, `}${failed} failed`;
   if (isComputed) return "running";
   // The chain does not tell a cancellation from a run that closed its job.
-  return state === "cancelled" ? "closed" : (state ?? "unknown");
+  return state === "cancelled" && batches !== undefined ? "closed" : (state ?? "unknown");
 }
 
 /** Columns of a terminal that the list takes at most. */
@@ -155,17 +169,18 @@ const WIDTH = 100;
 const GAP = "  ";
 
 /** The columns of `conun job list` after job and name, which takes what they leave. */
-const COLUMNS: Columns<ListedJob> = {
+const COLUMNS: Columns<JobRow> = {
   state: stateText,
   posted: ({ postedAt }) => timeText(postedAt),
   tasks: ({ tasks }) => tasks,
-  batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}`,
-  budget: ({ funded }) => amountText(funded),
+  batches: (job) =>
+    job.batches === undefined ? "-" : `${(job.settledBatches ?? 0n) + (job.refundedBatches ?? 0n)}/${job.batches}`,
+  budget: ({ funded }) => (funded === undefined ? "-" : amountText(funded)),
   spent: ({ spent }) => amountText(spent),
 };
 
 const { batches: _batches, budget: _budget, spent: _spent, ...PLAIN_COLUMNS } = COLUMNS;
-const LAB_COLUMNS: Columns<ListedJob> = { ...PLAIN_COLUMNS, "thread-hours": ({ spent }) => threadHoursFigure(spent) };
+const LAB_COLUMNS: Columns<JobRow> = { ...PLAIN_COLUMNS, "thread-hours": ({ spent }) => threadHoursFigure(spent) };
 
 const CLOSED = "closed: cancelled, or finished by computing the remaining batches on the requester's machine";
 
@@ -176,27 +191,24 @@ const amountText = (wei: bigint): string => (wei > 0n && wei < LEAST ? `<${rough
 
 /** A row for each job, and below it what is too long for a column, and the jobs that belong to it. */
 export function describeJobs(
-  all: readonly ListedJob[],
+  all: readonly JobRow[],
   { requesters, isLab = false }: { readonly requesters: boolean; readonly isLab?: boolean },
 ): string {
   const columns = isLab ? LAB_COLUMNS : COLUMNS;
   const ids = new Set(all.map(({ id }) => id));
-  const isNested = ({ parent }: ListedJob): boolean => parent !== undefined && ids.has(parent);
-  const withChildren = (one: ListedJob): ListedJob[] => [
-    one,
-    ...all.filter(({ parent }) => parent === one.id).reverse(),
-  ];
+  const isNested = ({ parent }: JobRow): boolean => parent !== undefined && ids.has(parent);
+  const withChildren = (one: JobRow): JobRow[] => [one, ...all.filter(({ parent }) => parent === one.id).reverse()];
   const jobs = all.filter((one) => !isNested(one)).flatMap(withChildren);
-  const job = (one: ListedJob): string => `${isNested(one) ? GAP : ""}${shortId(one.id)}`;
+  const job = (one: JobRow): string => `${isNested(one) ? GAP : ""}${shortId(one.id)}`;
   const taken = Math.max(
     ...table(jobs, { job, ...columns })
       .split("\n")
       .map((line) => line.length),
   );
   const room = WIDTH - taken - GAP.length;
-  const shown = (one: ListedJob): string => fitted(one.role ?? one.name ?? one.program ?? "unknown", room);
+  const shown = (one: JobRow): string => fitted(one.role ?? one.name ?? one.program ?? "unknown", room);
   const [titles, ...rows] = table(jobs, { job, name: shown, ...columns }).split("\n");
-  const notesOf = ({ name, requester, user = requester, guarantee, parent, streamJobs }: ListedJob): string[] => [
+  const notesOf = ({ name, requester, user = requester, guarantee, parent, streamJobs }: JobRow): string[] => [
     ...(streamJobs === undefined ? [] : [`${GAP}a task stream of ${count(streamJobs, "job")}`]),
     ...(parent === undefined ? [] : [`${GAP}belongs to ${shortId(parent)}`]),
     ...(guarantee === undefined || (isLab && !guarantee.isPrivate)
@@ -208,7 +220,7 @@ export function describeJobs(
     ...(requesters ? [`${GAP}by ${user}`] : []),
   ];
   const lines = jobs.flatMap((one, index) => [rows[index], ...(isNested(one) ? [] : notesOf(one))]);
-  const legend = jobs.some(({ state }) => state === "cancelled") ? ["", CLOSED] : [];
+  const legend = jobs.some((one) => stateText(one) === "closed") ? ["", CLOSED] : [];
   return [titles, ...lines, ...legend].join("\n");
 }
 

@@ -1,5 +1,5 @@
 import { roughCon, withoutCursor } from "@conun/cli-kit/internal";
-import { describeError, type LoadedProgram, type TaskResult } from "@conun/sdk";
+import { describeError, type Job, type LoadedProgram, type TaskResult } from "@conun/sdk";
 import { keyOf } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
@@ -51,10 +51,14 @@ import { Assignment } from "./reuse/assignment.ts";
 import { postedInputs } from "./reuse/posted-inputs.ts";
 import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
 import { postedOf } from "./reuse/select.ts";
+import { collectScheduled } from "./scheduler/collect.ts";
+import { runOne } from "./scheduler/run.ts";
+import { GUARANTEE } from "./scheduler/source.ts";
+import { prepareScheduled, type Submission } from "./scheduler/submit.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import type { HeldSeed } from "./submit/drawn-seed.ts";
-import { inputsBar } from "./submit/inputs-bar.ts";
+import { type InputsBar, inputsBar } from "./submit/inputs-bar.ts";
 import { chooseSeed } from "./submit/job-seed.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
@@ -113,28 +117,46 @@ export async function mapCommand(
     await using assignment = new Assignment(plan, context);
     const onSending = (id: string): Promise<void> => assignment.assign(id);
     const order = { ...posted, options, table: options.join, takeOwn, mayPostEarly: options.wait, onTrial, onSending };
-    const job = await postJob(context, conun, order, bar).catch(failed);
+    const job = await submitJob(context, conun, order, bar).catch(failed);
     if (job === undefined) return;
-    context.out.note(`job ${wordsFor(context).job(job.id)}`);
-    // Without --yes, the time before the posting includes the wait for an answer.
-    const since = context.yes ? started : performance.now();
+    const isScheduled = "follow" in job;
+    // Without --yes, the time before a posting includes the wait for an answer.
+    const since = context.yes || isScheduled ? started : performance.now();
     await assignment.assign(job.id);
     await remember(job.id);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
       const repost = repostOptions(context, options);
       const settings = { ...options, repost, since, hasTrial, earlier: plan?.earlier, keepsEdits: true };
-      await collect(context, conun, job, options.out ?? folderOf(job.id), settings);
+      const out = options.out ?? folderOf(job.id);
+      await (isScheduled ? collectScheduled(context, job, out, settings) : collect(context, conun, job, out, settings));
       return;
     }
-    await rememberComparison(job.id, options);
-    const guarantee = await job.guarantee(context).catch(() => undefined);
+    await (isScheduled ? job.store(context) : rememberComparison(job.id, options));
+    const guarantee = isScheduled ? GUARANTEE : await job.guarantee(context).catch(() => undefined);
     const into = plan?.out === undefined ? "" : ` --out ${argumentText(plan.out)}`;
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${wordsFor(context).job(job.id)}${into}`;
     context.out.result({ ok: true, jobId: job.id, ...seeded, detached: true, guarantee, reused: posted.reused }, text);
     // A folder waits for the job, so the same command resumes it.
     if (plan?.out === undefined) await forgetJob(job.id);
   });
+}
+
+/** Gives a job to the lab's scheduler, or else posts it. Returns as {@link postJob}. */
+async function submitJob(
+  context: Context,
+  conun: Conun,
+  order: JobOrder,
+  bar: InputsBar,
+): Promise<Job | Submission | undefined> {
+  const scheduled = await prepareScheduled(context, conun, order);
+  if (scheduled !== undefined) {
+    bar.end();
+    return scheduled;
+  }
+  const job = await postJob(context, conun, order, bar);
+  if (job !== undefined) context.out.note(`job ${wordsFor(context).job(job.id)}`);
+  return job;
 }
 
 interface StagedMap {
@@ -215,13 +237,14 @@ export async function runCommand(context: Context, program: string, given: RunCo
   const stage = async () => stageInputs(context, conun, program, await load(conun), single, options);
   const order = { ...(await stage().catch(failed)), options, out: undefined, takeOwn };
   await using seed = await chooseSeed(context, conun, order).catch(failed);
-  const job = await postJob(context, conun, { ...order, seed }, inputsBar(context))
+  const job = await submitJob(context, conun, { ...order, seed }, inputsBar(context))
     .finally(() => forgetCheckpoint(order.inputs, order.program.name))
     .catch(failed);
   if (job === undefined) return;
-  context.out.note(`job ${wordsFor(context).job(job.id)}`);
   await updateRecord(job.id, namesOf(program, options));
-  const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
+  const show = (screen: Context, result: Pick<TaskResult, "output" | "stored">): Promise<void> =>
+    showOutput(screen, result, out ?? folderOf(job.id));
+  if ("follow" in job) return await runOne(context, job, { ...options, seed: seed.value }, show);
   const summary = await settleOne(context, conun, job, options, show);
   const { result, settled, guarantee, verdicts, checked, assurance, audits } = summary;
   const disputed = disputedFailure(job.id, { verdicts }, out);

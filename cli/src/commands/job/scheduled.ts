@@ -2,6 +2,7 @@
 
 import type { LoadedProgram } from "@conun/sdk";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
+import { defaultJobName } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
 import { isSchedulable, ScheduledJob, schedulerOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
@@ -12,6 +13,7 @@ import type { MapInputs } from "./inputs/inputs.ts";
 import type { Lab } from "./last-lab.ts";
 import { estimateOptions } from "./options.ts";
 import { warnOnce } from "./plan/warnings.ts";
+import { trustText } from "./scheduler/source.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
 import type { Reader } from "./stream-reader.ts";
@@ -46,13 +48,18 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const { allowSecret, append, saveFiles } = options;
   const job = new ScheduledJob({
     ...{ validator, program, client: conun.client },
-    options: { ...estimateOptions(options), allowSecret, onWarning: warnOnce(context), signal: context.signal },
+    options: {
+      name: defaultJobName(program, {}),
+      ...estimateOptions(options),
+      allowSecret,
+      onWarning: warnOnce(context),
+      signal: context.signal,
+    },
     onResult: (result) => tellResult(context, result, saveFiles),
   });
   const pool = names.directory?.pool?.id ?? 0;
   const appends = append !== undefined || undefined;
-  const guarantee = `trust in pool ${names.pool(pool)}; public`;
-  const posted = { event: "posted", jobId: job.id, guarantee, pool, trusted: true, appends };
+  const posted = { event: "posted", jobId: job.id, guarantee: trustText(names), pool, trusted: true, appends };
   try {
     // The reader needs this event before the first result.
     await tell(context, posted);
@@ -66,9 +73,15 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   } catch (error) {
     if (!reader.gone.aborted) throw error;
   }
-  const spent = weiOfThreadMicros(job.micros);
+  const isComplete = !reader.gone.aborted;
+  await tellEnd(context, job.micros, isComplete);
+  return isComplete;
+}
+
+/** The last events of a scheduler's job. */
+export async function tellEnd(context: Context, micros: number, isComplete: boolean): Promise<void> {
+  const spent = weiOfThreadMicros(micros);
   await tell(context, { event: "cost", spent, most: spent });
-  if (reader.gone.aborted) return false;
-  await tell(context, { event: "done", evidence: "unchecked; 0 results checked", ...usageFields(context, spent) });
-  return true;
+  if (isComplete)
+    await tell(context, { event: "done", evidence: "unchecked; 0 results checked", ...usageFields(context, spent) });
 }

@@ -42,11 +42,15 @@ export function checksText({ spec, check, isDeterministic }: PoolPlan, { directo
     : "results are spot-checked";
 }
 
+/** @param outputBytes Undefined if large outputs are stored as files. */
+export function spaceText(memoryBytes: number, outputBytes: number | undefined): string {
+  const output = outputBytes === undefined ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
+  return `${mibText(memoryBytes)} of memory and ${output}`;
+}
+
 export function limitsText({ spec, storesFiles }: PoolPlan): string {
-  const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
-  const outputBytes = Number(taskLimitsOf(spec).outputBytes);
-  const output = storesFiles ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
-  return `${memory} of memory and ${output}`;
+  const outputBytes = storesFiles ? undefined : Number(taskLimitsOf(spec).outputBytes);
+  return spaceText(Number(spec.limits.pages) * WASM_PAGE_BYTES, outputBytes);
 }
 
 /** The members that can read a private job; undefined for other jobs. */

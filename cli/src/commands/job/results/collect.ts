@@ -1,4 +1,3 @@
-import { resolve } from "node:path";
 import { Farewell, withHint } from "@conun/cli-kit/internal";
 import {
   ConunError,
@@ -24,24 +23,17 @@ import type { ProgressBar } from "../../../output/progress.ts";
 import { getCommandText, shortId } from "../job-id.ts";
 import { loggedIn } from "../logs/logged.ts";
 import type { WaitingOptions } from "../options.ts";
-import { readRecord, updateRecord } from "../record/record.ts";
-import { joinHint, recallOrigins } from "../record/source.ts";
+import { readRecord } from "../record/record.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { type ResultSink, type RunSettings, showRun } from "../track/run.ts";
-import { coverageOf, missingOthers } from "./coverage.ts";
-import { earlierText } from "./earlier.ts";
+import { Delivery, type DeliveryOptions } from "./delivery.ts";
 import { finalityOf } from "./finality.ts";
-import { ResultsFolder } from "./folder.ts";
 import { disputedFailure, guaranteeText } from "./guarantee.ts";
-import { costIn, indexText, requireOwnIndex } from "./index-file.ts";
-import { writeTable } from "./joined.ts";
+import { type CostOf, costsIn } from "./index-file.ts";
 import { NotFinalFolder } from "./not-final.ts";
-import { NAMED_TASKS } from "./origins.ts";
-import type { RecorderOptions } from "./recorder.ts";
-import { failureRow, type ResultWriter, tasksFailed } from "./results.ts";
-import { type SampleList, sampleText } from "./samples.ts";
+import type { ResultWriter } from "./results.ts";
 import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
@@ -59,9 +51,7 @@ export interface Collected {
   readonly failure: Error | undefined;
 }
 
-export interface Receiving extends RunSettings, Pick<RecorderOptions, "keepsEdits" | "earlier"> {
-  /** Whether the results are only fetched to be reused, by a command that writes the index and the table itself. */
-  readonly isEarlier?: boolean;
+export interface Receiving extends RunSettings, DeliveryOptions {
   /** `performance.now()` at the start of the command that posted the job. */
   readonly since?: number;
   /** Of a run that has already checked and settled the job. Its results are then only downloaded. */
@@ -99,46 +89,25 @@ export async function writeResults(
   out: string,
   options: Receiving,
 ): Promise<Collected> {
-  const posted = Number(job.spec.taskCount);
   const words = wordsFor(context);
-  const { revealed = false, retry, keepsEdits, earlier, isEarlier = false } = options;
+  const { revealed = false, retry, earlier, isEarlier = false } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
-  const { names: postedNames, dishonest = [], seed } = await readRecord(job.id);
-  const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
+  const { dishonest = [] } = await readRecord(job.id);
+  const explain = (error: unknown): ConunError => left(error, job, ours);
+  const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(explain(error)));
   const isTrusted = guarantee.kind === "pool";
   const poolNames = await readNames(job.client, undefined);
   const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;
   const { signal } = context;
-  const folder = new ResultsFolder(out);
-  await using recorder = await folder
-    .openRecorder(job.id, posted, { keepsEdits, earlier, signal })
-    .catch((error: unknown) => Promise.reject(left(error, job, ours)));
-  const { latest, own, elsewhere, warning } = coverageOf(out, job.id, posted, recorder);
-  if (warning !== undefined && !isEarlier) context.out.note(`warning: ${warning}`);
-  const { samples } = await readRecord(latest);
-  let sampleList: SampleList = {};
-  const told = new Set<string | undefined>();
-  const writeLists = async ({ out: screen, verbose }: Context, writer: ResultWriter): Promise<void> => {
-    if (isEarlier) return;
-    const { names, tasks } = writer;
-    const index = names && indexText(names, writer, await source.state({ signal }), trust);
-    const notes = [index && (await folder.writeIndex(index, writer))];
-    const mayJoin = verbose && names === undefined && tasks > 1;
-    if (elsewhere === 0)
-      notes.push((await writeTable(latest, writer)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
-    sampleList = await folder.writeSamples(samples, writer);
-    for (const note of notes) {
-      if (note !== undefined && !told.has(note)) screen.note(note);
-      told.add(note);
-    }
-  };
+  const tasks = Number(job.spec.taskCount);
+  await using delivery = await Delivery.open(context, { id: job.id, tasks, trust, out, explain }, options);
+  const { folder, recorder } = delivery;
   /** The job as the runner follows it: its state is already read. */
   let source = job;
-  const checkpoints = new LeftCheckpoints();
+  const costs = async (): Promise<CostOf> => costsIn(await source.state({ signal }));
   const { writer, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
-    if (postedNames !== undefined) await requireOwnIndex(out);
-    const writer = await folder.openWriter(posted, postedNames, recorder);
+    const writer = await delivery.openWriter();
     writer.downloads = { signal, onProgress: screen.transferring };
     // Unchecked results never replace a file.
     const files = revealed ? undefined : new NotFinalFolder(job, folder, writer, screen, isTrusted);
@@ -150,15 +119,13 @@ export async function writeResults(
       earlierRoot: recorder?.rootOf.bind(recorder),
       write: async (delivered, from) => {
         if (from.id === job.id) source = from;
-        const index = writer.indexOf(delivered.index);
-        if (index === undefined) return;
-        const result = { ...delivered, index };
-        checkpoints.add(result);
+        const result = delivery.place(writer, delivered);
+        if (result === undefined) return;
         await recorder?.noteSource(result, from.id);
         return files === undefined ? writer.write(result) : files.write(result, from);
       },
       finalCommand: () => (files?.isMarked === true && !isTrusted ? files.finalCommand : undefined),
-      complete: async () => (files?.isMarked === true ? writeLists(screen.context, writer) : undefined),
+      complete: async () => (files?.isMarked === true ? delivery.writeLists(screen.context, writer, costs) : undefined),
       retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, writer)) },
     };
     if (options.summary !== undefined) {
@@ -168,31 +135,15 @@ export async function writeResults(
     const isDisputed = disputedFailure(job.id, summary) !== undefined;
     const isFinal = finalityOf(summary).final;
     if (isFinal) await files?.end();
-    if (recorder !== undefined && !revealed) {
-      const state = await source.state({ signal });
-      const status = isFinal ? "final" : "checked";
-      await recorder.end(isDisputed ? undefined : status, trust, (task, steps) => costIn(state, task, steps));
-    }
+    const status = isFinal ? "final" : "checked";
+    if (!revealed) await recorder?.end(isDisputed ? undefined : status, trust, await costs());
     return { writer, summary, screen };
   });
   const windowEnd = Math.max(summary.windowEnd ?? 0, earlier?.windowEnd ?? 0) || undefined;
-  const { names, tasks } = writer;
   const reused = writer.reused.size;
   const run = revealed ? undefined : summary;
-  await updateRecord(job.id, { folder: resolve(out) });
-  await writeLists(context, writer);
+  const delivered = await delivery.finish(context, writer, costs);
   if (!revealed) await forgetJob(job.id);
-  if (writer.earlier.path !== undefined) context.out.note(earlierText(writer.earlier.path));
-  if (writer.unreadable !== undefined) context.out.note(`warning: ${writer.unreadable}`);
-  if (writer.renamed.warning !== undefined) context.out.note(writer.renamed.warning);
-  const { count: written, failed: failures } = writer.outcomes;
-  const listed = writer.failures();
-  const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
-  const origins = await recallOrigins(latest, unnamed, context.signal);
-  const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) ?? sampleText(samples, one.index) }));
-  const computed = written - reused;
-  // An earlier job does not answer for the tasks of later ones.
-  const missing = latest === job.id && !revealed ? tasks - elsewhere - written : own - computed;
   const { spent, refunded } = run?.settled ?? {};
   const { since } = options;
   const secondsUntil = (time: number | undefined): number | undefined =>
@@ -201,20 +152,12 @@ export async function writeResults(
   const disputed = disputedFailure(job.id, summary, out);
   const logged = await loggedIn(job.id, summary);
   const value = {
-    ok: failures === 0 && missing === 0 && disputed === undefined,
+    ok: delivered.isOk && disputed === undefined,
     jobId: job.id,
-    seed,
     guarantee,
     ...(isTrusted && { verdicts: summary.verdicts }),
-    out,
-    samplesFile: sampleList.path,
-    tasks,
-    written,
-    reused,
-    missing,
-    failed,
+    ...delivered.value,
     ...(logged.length > 0 && { logged }),
-    ...(checkpoints.tasks > 0 && { checkpoints: checkpoints.tasks }),
     spent,
     refunded,
     checked: run?.checked,
@@ -239,19 +182,13 @@ export async function writeResults(
     return [...labRunRows(job.id, run, dishonest.length > 0), ...final];
   };
   const rows: Row[] = [
-    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
-    ["by sample", sampleList.text],
-    ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
-    ["checkpoints", checkpoints.describe(job.id)],
-    ["seed", context.verbose ? seed : undefined],
-    ...failed.slice(0, NAMED_TASKS).map((one) => failureRow(one, words)),
+    ...delivered.rows,
     ...logged.map(({ message }): Row => ["warning", message]),
     ...(words.isLab ? labRows() : marketRows()),
   ];
-  const [first] = failed;
-  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, writer.hasLogs, words);
-  const unsolved = computed < own ? await summary.lastJob.unsolved(own - computed, { signal }) : undefined;
-  const failure = unsolved ?? (missing > 0 ? missingOthers(out, missing) : (disputed ?? notOk));
+  const { computed } = delivered;
+  const unsolved = delivered.unsolved > 0 ? await summary.lastJob.unsolved(delivered.unsolved, { signal }) : undefined;
+  const failure = unsolved ?? delivered.missing ?? disputed ?? delivered.failed;
   const headline =
     speed && speedText(computed, speed, words.worker) + disputesText(speed, secondsUntil(screen.disputedUntil));
   const text = headline === undefined || computed === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
@@ -298,7 +235,7 @@ export async function settleOne(
 }
 
 /** A failure while a job goes on, with how to come back to it. */
-export function left(error: unknown, job: Job, ours: boolean): ConunError {
+export function left(error: unknown, job: Pick<Job, "id">, ours: boolean): ConunError {
   const { code, message, hint, exitCode } = describeError(error);
   const settles = ours ? ", which also settles it and refunds the unspent budget" : "";
   const get = `\`${COMMAND} job get ${job.id} --out FOLDER\`${settles}`;
@@ -388,7 +325,11 @@ export async function waitFor<T>(
  *
  * @param finalAt Unix seconds at which they are, if the requester was told that it can go.
  */
-function detached({ id: jobId }: Job, out: string | undefined, finalAt: number | undefined): ConunError {
+export function detached(
+  { id: jobId }: Pick<Job, "id">,
+  out: string | undefined,
+  finalAt: number | undefined,
+): ConunError {
   const get = getCommandText(jobId, out);
   const parts = { code: "DETACHED", exitCode: exitCode.detached, details: { jobId } };
   if (finalAt === undefined) {

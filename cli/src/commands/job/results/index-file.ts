@@ -35,27 +35,32 @@ export async function requireOwnIndex(folder: string): Promise<void> {
   throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
 }
 
-/** Wei that a task of a job has cost; undefined until its batch is settled. */
-export const costIn = ({ spec, batches }: JobState, task: number, steps: bigint): bigint | undefined =>
-  taskCost(spec, batches.get(batchOf(spec, task)), steps);
+/** Wei that a task of a job has cost; undefined if that is not known yet. */
+export type CostOf = (task: number, steps: bigint) => bigint | undefined;
+
+/** On the market, a task's cost is known once its batch is settled. */
+export const costsIn =
+  ({ spec, batches }: JobState): CostOf =>
+  (task, steps) =>
+    taskCost(spec, batches.get(batchOf(spec, task)), steps);
 
 /**
  * Lists which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known.
  *
- * @param state Undefined if no job was posted.
+ * @param costOfTask Undefined if no job was posted.
  * @param ownTrust The guarantee of a job that rests on trust in a pool.
  */
 export function* indexText(
   names: readonly string[],
   results: ResultWriter,
-  state?: JobState,
+  costOfTask?: CostOf,
   ownTrust?: string,
 ): Generator<string> {
   const { recorder, reused } = results;
   const trust = ownTrust ?? reused.values().find((one) => one.trust !== undefined)?.trust;
   const costOf = (index: number, steps: bigint): bigint | undefined => {
     if (reused.has(index)) return reused.get(index)?.cost;
-    return state === undefined ? 0n : costIn(state, recorder?.state.entries[index]?.task ?? index, steps);
+    return costOfTask === undefined ? 0n : costOfTask(recorder?.state.entries[index]?.task ?? index, steps);
   };
   const rowOf = (name: string, task: number): readonly unknown[] => {
     const result = results.written(task);

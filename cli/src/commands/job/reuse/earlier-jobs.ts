@@ -1,5 +1,6 @@
 /** Brings up to date the results that earlier commands left before they were final, or whose worker has become suspect. */
 import { describeError, type Job, type JobId, progressOf } from "@conun/sdk";
+import { countScheduledTasks } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -16,6 +17,9 @@ import {
 } from "../record/folder-state.ts";
 import { writeResults } from "../results/collect.ts";
 import { ResultsFolder } from "../results/folder.ts";
+import { writeScheduled } from "../scheduler/collect.ts";
+import { type FoundJob, findScheduled } from "../scheduler/find.ts";
+import { watched } from "../scheduler/source.ts";
 
 /** Computing the tasks again is no answer to these. */
 const FATAL = ["OUTPUT_EXISTS", "DISK_FULL", "WRITE_FAILED", "TIMED_OUT"];
@@ -46,6 +50,14 @@ export async function refreshEarlier(
     return job;
   };
 
+  const fetchScheduled = async (run: number, job: FoundJob): Promise<void> => {
+    const { waiting, running } = countScheduledTasks(job);
+    if (job.status === "open" || waiting + running > 0) return warnOfRunning(context, job.id);
+    if (!dryRun && job.results > 0)
+      await writeScheduled(context, watched(job), out, { isEarlier: true, keepsEdits: true });
+    runs.add(run);
+  };
+
   const refresh = async (run: number, { id, roots, fleetJobs = [] }: Run, open: readonly Entry[]): Promise<void> => {
     const isChecked = open.every(({ result }) => result?.status === "checked");
     for (const jobId of new Set([...fleetJobs, ...(roots ?? []).map(([one]) => one)])) {
@@ -57,15 +69,12 @@ export async function refreshEarlier(
         return folder.accept(id, run, signal);
     }
     if (!state.entries.some((entry) => entry.run === run)) return;
+    const scheduled = await findScheduled(context, conun, id);
+    if (scheduled !== undefined) return fetchScheduled(run, scheduled);
     const job = await jobOf(id);
     const { waiting, claimed, committed, closed, done } = progressOf(await job.state({ signal }), Date.now() / 1000);
     const isRunning = !done && claimed + committed + (closed ? 0 : waiting) > 0;
-    if (isRunning && !isChecked) {
-      const cancel = `\`${COMMAND} job cancel ${shortId(id)} --now\``;
-      return context.out.note(
-        `warning: job ${shortId(id)} is still running, so its results are not reused; to keep those that it has, first run ${cancel}`,
-      );
-    }
+    if (isRunning && !isChecked) return warnOfRunning(context, id);
     if (!dryRun) {
       const why = doubted.has(run) ? "because one of its workers was wrong elsewhere" : "which were not final";
       context.out.note(`first checking the results of job ${shortId(id)}, ${why}`, "status");
@@ -90,6 +99,13 @@ export async function refreshEarlier(
     });
   }
   return { runs, doubted, windowEnd };
+}
+
+function warnOfRunning({ out }: Context, id: string): void {
+  const cancel = `\`${COMMAND} job cancel ${shortId(id)} --now\``;
+  out.note(
+    `warning: job ${shortId(id)} is still running, so its results are not reused; to keep those that it has, first run ${cancel}`,
+  );
 }
 
 /** As {@link refreshEarlier}, for the results that a job shares its folder with. */

@@ -9,6 +9,8 @@ import { count } from "../../../output/output.ts";
 import { tellClaims } from "../../dispute/claims.ts";
 import { attachJob } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
+import { cancelScheduled } from "../scheduler/cancel.ts";
+import { findScheduled } from "../scheduler/find.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { isInStream, JOBS_AT_ONCE, readStream } from "../track/task-stream.ts";
 
@@ -20,6 +22,8 @@ const NOT_STOPPED_IN_LAB = "a machine is off, or its result is about to arrive";
 /** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. With `--now`, running tasks end too. */
 export async function cancelCommand(context: Context, id: string, { now }: { readonly now?: boolean }): Promise<void> {
   await using conun = await connect(context, { signer: "required" });
+  const scheduled = await findScheduled(context, conun, id);
+  if (scheduled !== undefined) return await cancelScheduled(context, scheduled, now === true);
   const job = await attachJob(context, conun, id);
   const words = wordsFor(context);
   const before = await job.state({ signal: context.signal });

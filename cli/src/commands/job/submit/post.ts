@@ -74,9 +74,7 @@ export async function postJob(
   // The folder may hold results of the job that is replaced, or such as were compared with its record.
   const replaced = resumed?.kind === "changed" ? undefined : resumed?.jobId;
   const isRepeated = (options.key ?? replaced ?? order.reused) !== undefined;
-  if (out !== undefined && !context.dryRun) await checkFolder(out, isRepeated, inputs.files);
-  if (options.wait !== false && !context.dryRun) await requireDistinctNames(out ?? ".", inputs.files ?? []);
-  if (order.table !== undefined) await checkTable(order.table, isRepeated);
+  await checkDestination(order, isRepeated, context.dryRun);
   const takeOwn: Known["takeOwn"] =
     order.takeOwn &&
     (async (results) => {
@@ -120,6 +118,14 @@ export async function postJob(
     },
   };
   return await posting.post(storing, hooks).finally(() => bar.end());
+}
+
+/** Refuses a job whose results could not be written. @param isRepeated Whether some of them may be there already. */
+export async function checkDestination(order: JobOrder, isRepeated: boolean, dryRun = false): Promise<void> {
+  const { inputs, out, table, options } = order;
+  if (out !== undefined && !dryRun) await checkFolder(out, isRepeated, inputs.files);
+  if (options.wait !== false && !dryRun) await requireDistinctNames(out ?? ".", inputs.files ?? []);
+  if (table !== undefined) await checkTable(table, isRepeated);
 }
 
 function describeResumed(resumed: Resumed<Job>): string {

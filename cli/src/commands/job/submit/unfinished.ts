@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { ConunError, type LoadedProgram } from "@conun/sdk";
+import { ConunError, type JobId, type LoadedProgram } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
 import { idOf, type PostingStore, type StoredPosting, workIdOf } from "@conun/sdk/internal/request";
 import { type Conun, conunPaths } from "@conun/sdk/node";
@@ -9,7 +9,20 @@ import { estimateOptions, type JobOptions } from "../options.ts";
 import type { Seed } from "../record/seed.ts";
 
 const folder = () => join(conunPaths().data, "maps");
+const SCHEDULED = ".scheduled.json";
 const BIGINT = /^\d+n$/;
+
+/** A job of a lab's scheduler, with the fingerprint of its inputs. */
+export interface ScheduledPosting {
+  readonly jobId: JobId;
+  readonly stamp: string;
+}
+
+interface Store<Posting> {
+  read(): Promise<Posting | undefined>;
+  /** @returns What is stored, which is another command's if that came first. */
+  add(posting: Posting): Promise<Posting>;
+}
 
 /** All that makes a command the same. */
 export interface PostingCommand {
@@ -32,7 +45,7 @@ function nameOf({ chainId, deployment, address }: Conun["client"], command: Post
 
 /** The seeds with which a command that names none has unfinished jobs. */
 export async function unfinishedSeeds(client: Conun["client"], command: PostingCommand): Promise<bigint[]> {
-  const pattern = new RegExp(`^${nameOf(client, command)}(?:\\.(\\d+))?\\.json$`);
+  const pattern = new RegExp(`^${nameOf(client, command)}(?:\\.(\\d+))?(?:\\.scheduled)?\\.json$`);
   const matches = (await readdir(folder()).catch(() => [])).map((name) => pattern.exec(name));
   return matches.flatMap((match) => (match === null ? [] : BigInt(match[1] ?? 0)));
 }
@@ -42,8 +55,20 @@ export async function unfinishedSeeds(client: Conun["client"], command: PostingC
  * the same job, and nothing is paid twice.
  */
 export function postingStore(client: Conun["client"], command: PostingCommand, seed: Seed): PostingStore {
+  return { ...storeAt<StoredPosting>(`${stemOf(client, command, seed)}.json`), remove: forgetJob };
+}
+
+/** The same for a command whose job a lab's scheduler runs. */
+export function scheduledStore(client: Conun["client"], command: PostingCommand, seed: Seed): Store<ScheduledPosting> {
+  return storeAt(stemOf(client, command, seed) + SCHEDULED);
+}
+
+function stemOf(client: Conun["client"], command: PostingCommand, seed: Seed): string {
   const chosen = command.options.seed === undefined && seed !== 0n ? `.${seed}` : "";
-  const path = join(folder(), `${nameOf(client, command)}${chosen}.json`);
+  return join(folder(), `${nameOf(client, command)}${chosen}`);
+}
+
+function storeAt<Posting>(path: string): Store<Posting> {
   return {
     read: () => readJob(path),
     add: async (posting) => {
@@ -51,12 +76,12 @@ export function postingStore(client: Conun["client"], command: PostingCommand, s
         await writePrivate(path, toText(posting), false);
         return posting;
       } catch (error) {
-        const first = error instanceof ConunError && error.code === "KEYSTORE_EXISTS" ? await readJob(path) : undefined;
+        const isTaken = error instanceof ConunError && error.code === "KEYSTORE_EXISTS";
+        const first = isTaken ? await readJob<Posting>(path) : undefined;
         if (first === undefined) throw error;
         return first;
       }
     },
-    remove: forgetJob,
   };
 }
 
@@ -70,7 +95,7 @@ export const isUnfinished = async (jobId: string): Promise<boolean> => (await po
 /** The posting of an unfinished job, if it was made for this client's network. */
 export async function unfinishedOn(client: Conun["client"], jobId: string): Promise<StoredPosting | undefined> {
   const [path] = await postingsOf(jobId);
-  const posting = path === undefined ? undefined : await readJob(path);
+  const posting = path === undefined || path.endsWith(SCHEDULED) ? undefined : await readJob(path);
   return posting && idOf(client, posting.spec) === jobId ? posting : undefined;
 }
 
@@ -84,9 +109,9 @@ async function postingsOf(jobId: string): Promise<string[]> {
   return found;
 }
 
-async function readJob(path: string): Promise<StoredPosting | undefined> {
+async function readJob<Posting = StoredPosting>(path: string): Promise<Posting | undefined> {
   const text = await readFile(path, "utf8").catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text, fromText) as StoredPosting);
+  return text === undefined ? undefined : (JSON.parse(text, fromText) as Posting);
 }
 
 function toText(value: unknown): string {

@@ -8,7 +8,6 @@ import {
   leasesOf,
   liveLeases,
   type Names,
-  type QueuedJob,
   readNames,
   shortLine,
   stageText,
@@ -27,15 +26,20 @@ import { type JobNames, jobNames } from "../job-names.ts";
 import { judgeOf } from "../plan/confirm.ts";
 import { readRecord } from "../record/record.ts";
 import { guaranteeText } from "../results/guarantee.ts";
+import { describeScheduled } from "../scheduler/describe.ts";
+import { findScheduled } from "../scheduler/find.ts";
 import { disputesText, openDisputes } from "./disputes.ts";
 import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
+import { countsText } from "./standing.ts";
 import { countTasks, isInStream, readStream, stateOfStream } from "./task-stream.ts";
 import { isComputedUnclaimed } from "./whereabouts.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
+  const scheduled = await findScheduled(context, conun, id);
+  if (scheduled !== undefined) return await describeScheduled(context, scheduled);
   const job = await attachJob(context, conun, id);
   const state = await job.state({ signal: context.signal });
   const [postedTime, windowEnd] = await Promise.all([
@@ -100,16 +104,10 @@ async function describeStream(context: Context, conun: Conun, job: Job, names: N
     ["name", name && shortLine(name, 80)],
     ["state", state],
     ["tasks", `${tasks.total} in ${count(jobs.length, "job")}`],
-    ["progress", progressText(tasks)],
+    ["progress", countsText(tasks)],
     [words.isLab ? "used" : "spent", `${words.amount(stream.spent)}${stream.unfinished.length > 0 ? " so far" : ""}`],
   ]);
   return { text, value: { name, state, jobs, tasks, spent: stream.spent } };
-}
-
-function progressText({ total, done, running, waiting }: QueuedJob["tasks"], unclaimed = "waiting"): string {
-  const counts = { done, running, [unclaimed]: waiting, "stopped without a result": total - done - running - waiting };
-  const parts = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
-  return parts.join(", ");
 }
 
 async function timeOfBlock(conun: Conun, number: number): Promise<number> {
@@ -145,7 +143,7 @@ function progressRows(state: JobState, { leases, names, now, mayRun }: Circumsta
   const closed = tasks.done === tasks.total ? "closed; all its tasks are done" : "closed";
   return [
     ["state", state.closed ? closed : actual.closed ? "stopped by the administrator or in the web app" : "open"],
-    ["progress", progressText(tasks, mayRun ? "running or waiting" : "waiting")],
+    ["progress", countsText(tasks, mayRun ? "running or waiting" : "waiting")],
     ["leased batches", leased.join(", ") || undefined],
   ];
 }

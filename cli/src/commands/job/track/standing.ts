@@ -1,6 +1,6 @@
 import { type Client, getJob, getJobSpec, getJobState, type Progress } from "@conun/sdk";
 import type { LongRunState, PastJob } from "@conun/sdk/internal";
-import { leasedBatches, progressWithLeases } from "@conun/sdk/internal/status";
+import { leasedBatches, progressWithLeases, type QueuedJob } from "@conun/sdk/internal/status";
 import { hasResult } from "./segments.ts";
 
 /** Where a job stands, in a word. */
@@ -46,4 +46,10 @@ export async function standingOf(client: Client, job: PastJob, now: number, sign
   const state = isAlive ? await getJobState(client, { jobId, fromBlock, signal }) : undefined;
   const progress = state && progressWithLeases(state, now, await leasedBatches(client, state, signal));
   return standingBy(job, { postingDeadline, progress }, now);
+}
+
+export function countsText({ total, done, running, waiting }: QueuedJob["tasks"], unclaimed = "waiting"): string {
+  const counts = { done, running, [unclaimed]: waiting, "stopped without a result": total - done - running - waiting };
+  const parts = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
+  return parts.join(", ");
 }

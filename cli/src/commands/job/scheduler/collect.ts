@@ -1,0 +1,71 @@
+/** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
+import { weiOfThreadMicros } from "@conun/sdk/internal";
+import type { ScheduledResult } from "@conun/sdk/internal/streams";
+import type { Context } from "../../../globals.ts";
+import { TRUSTED_MACHINES } from "../../../lab/summary.ts";
+import { LAB_WORDS } from "../../../lab/words.ts";
+import { pairs, type Row } from "../../../output/output.ts";
+import { type Collected, left, type Receiving } from "../results/collect.ts";
+import { Delivery } from "../results/delivery.ts";
+import type { CostOf } from "../results/index-file.ts";
+import { speedText } from "../results/summary.ts";
+import { ArrivalScreen } from "./screen.ts";
+import { awaitEnd, GUARANTEE, type ResultSource, trustText } from "./source.ts";
+
+/** As `writeResults`. */
+export async function writeScheduled(
+  given: Context,
+  job: ResultSource,
+  out: string,
+  options: Receiving,
+): Promise<Pick<Collected, "value" | "text" | "failure">> {
+  const { id, tasks } = job;
+  const trust = trustText(job.names);
+  const explain = (error: unknown): unknown => (job.goesOn() ? left(error, job, false) : error);
+  await using delivery = await Delivery.open(given, { id, tasks, trust, out, explain }, options);
+  const writer = await delivery.openWriter().catch((error: unknown) => Promise.reject(explain(error)));
+  using screen = new ArrivalScreen(given, tasks);
+  writer.downloads = { signal: given.signal, onProgress: screen.transferring };
+  const micros = new Float64Array(tasks);
+  const costOf: CostOf = (task) => weiOfThreadMicros(micros[task] ?? 0);
+  const write = async (arrived: ScheduledResult): Promise<void> => {
+    const result = delivery.place(writer, arrived);
+    if (result !== undefined) await writer.write(result);
+    micros[arrived.index] = arrived.micros;
+    screen.show(result ?? arrived);
+  };
+  let written = Promise.resolve();
+  const writeInTurn = (result: ScheduledResult): Promise<void> => {
+    written = written.then(() => write(result));
+    return written;
+  };
+  const ending = awaitEnd(given, job, { ...options, out }, writeInTurn);
+  const cause = await ending.finally(() => delivery.recorder?.end("final", trust, costOf));
+  screen[Symbol.dispose]();
+  if (cause !== undefined && screen.results === 0) throw cause;
+
+  const delivered = await delivery.finish(given, writer, async () => costOf);
+  const spent = weiOfThreadMicros(micros.reduce((sum, one) => sum + one, 0));
+  const seconds = options.since === undefined ? undefined : (performance.now() - options.since) / 1000;
+  const speed = { workers: screen.machines.size, seconds, speedup: undefined };
+  const windowEnd = options.earlier?.windowEnd ?? null;
+  const value = {
+    ...{ ok: delivered.isOk, jobId: id, guarantee: GUARANTEE, ...delivered.value },
+    ...{ spent, cost: spent, ...speed, final: windowEnd === null, windowEnd },
+  };
+  const rows: Row[] = [...delivered.rows, ["checked", TRUSTED_MACHINES], ["used", LAB_WORDS.amount(spent)]];
+  const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
+  return { value, text, failure: (cause as Error | undefined) ?? delivered.missing ?? delivered.failed };
+}
+
+/** As `collect`. */
+export async function collectScheduled(
+  context: Context,
+  job: ResultSource,
+  out: string,
+  options: Receiving,
+): Promise<void> {
+  const { value, text, failure } = await writeScheduled(context, job, out, options);
+  context.out.result(value, text);
+  if (failure !== undefined) throw failure;
+}

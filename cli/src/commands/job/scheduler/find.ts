@@ -1,0 +1,38 @@
+/** Finds the job of a lab's scheduler that a command's argument means. */
+import type { JobId } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
+import { type JobSummary, listScheduledJobs, type Names, readNames } from "@conun/sdk/internal/status";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { ambiguous, idPrefixOf, meantJob, shortId } from "../job-id.ts";
+
+export interface FoundJob extends JobSummary {
+  readonly id: JobId;
+  /** The one with the scheduler. */
+  readonly validator: string;
+  readonly names: Names;
+}
+
+const CANDIDATES = 6;
+
+/** Undefined if the network has no scheduler, or that has no such job. The user's own jobs come first. Throws as `meantJob`. */
+export async function findScheduled(context: Context, conun: Conun, text: string): Promise<FoundJob | undefined> {
+  const prefix = idPrefixOf(text);
+  const names = await readNames(conun.client, context.signal);
+  const validator = names.directory?.scheduler;
+  if (validator === undefined) return undefined;
+  const all = await listScheduledJobs(validator, { prefix, limit: CANDIDATES }, context.signal);
+  const [job] = all;
+  if (job === undefined) return undefined;
+  const ids = all.filter(({ isOwn }) => isOwn === job.isOwn).map(({ name }) => name as JobId);
+  if (prefix.length < shortId(job.name).length) ids.push(...(await onMarket(context, conun, text)));
+  if (ids.length > 1) throw ambiguous(prefix, ids.toReversed());
+  return { ...job, id: job.name as JobId, validator, names };
+}
+
+function onMarket(context: Context, conun: Conun, text: string): Promise<JobId[]> {
+  return meantJob(context, conun, text).then(
+    ({ jobId }) => [jobId],
+    (error: unknown) => (hasCode(error, "JOB_UNKNOWN") ? [] : Promise.reject(error)),
+  );
+}

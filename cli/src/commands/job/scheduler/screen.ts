@@ -1,0 +1,57 @@
+/** Shows the results of a scheduler's job as they arrive. */
+import type { ScheduledResult } from "@conun/sdk/internal/streams";
+import type { Context } from "../../../globals.ts";
+import { LAB_WORDS } from "../../../lab/words.ts";
+import { type ProgressBar, waitingBar } from "../../../output/progress.ts";
+import { quotedEnd } from "../../../output/words.ts";
+import { NAMED_TASKS } from "../results/origins.ts";
+import { outcome } from "../results/results.ts";
+
+/** A log gets a line for each such part of the job. */
+const LOGGED_PARTS = 10;
+
+export class ArrivalScreen implements Disposable {
+  readonly machines = new Set<string>();
+  results = 0;
+  readonly #out: Context["out"];
+  readonly #tasks: number;
+  readonly #bar: ProgressBar;
+  #failures = 0;
+  #part = -1;
+
+  constructor({ out }: Context, tasks: number) {
+    this.#out = out;
+    this.#tasks = tasks;
+    this.#bar = waitingBar(out, () => false);
+    this.#draw();
+  }
+
+  /** Shows a download in place of the job's progress. */
+  readonly transferring = (text: string, share: number): void => this.#bar.tell(share, text, true);
+
+  show(result: ScheduledResult): void {
+    this.results++;
+    this.machines.add(result.machine);
+    if (outcome(result) !== "ok") this.#noteFailure(result);
+    this.#draw();
+  }
+
+  [Symbol.dispose](): void {
+    this.#bar.end();
+  }
+
+  #draw(): void {
+    const share = this.results / this.#tasks;
+    const part = Math.floor(share * LOGGED_PARTS);
+    const failed = this.#failures === 0 ? "" : `, ${this.#failures} failed`;
+    this.#bar.tell(share, `${this.results}/${this.#tasks} results in${failed}`, part === this.#part);
+    this.#part = part;
+  }
+
+  #noteFailure(result: ScheduledResult): void {
+    if (++this.#failures > NAMED_TASKS) return;
+    const { index, machine, log } = result;
+    const end = this.#failures === 1 && log?.length ? `; ${quotedEnd(log)}` : "";
+    this.#out.note(`task ${index} failed on ${machine} (${LAB_WORDS.ending(outcome(result))})${end}`);
+  }
+}

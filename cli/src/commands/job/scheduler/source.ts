@@ -1,0 +1,68 @@
+/** A scheduler's job as the commands that wait for its results see it. */
+import { failure, type Guarantee, guaranteeOf, type JobId, NOBODY } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
+import type { Names } from "@conun/sdk/internal/status";
+import { type ScheduledResult, watchScheduledJob } from "@conun/sdk/internal/streams";
+import type { Context } from "../../../globals.ts";
+import { warnOnce } from "../plan/warnings.ts";
+import { detached, left } from "../results/collect.ts";
+import { forgetJob } from "../submit/unfinished.ts";
+import type { FoundJob } from "./find.ts";
+
+export interface ResultSource {
+  readonly id: JobId;
+  readonly tasks: number;
+  readonly names: Names;
+  /** Hands out each result, until the job ends or the context's signal aborts. Calls of `onResult` may overlap. */
+  follow(context: Context, onResult: (result: ScheduledResult) => Promise<void>): Promise<void>;
+  /** Whether the job goes on after `follow` has rejected. */
+  goesOn(): boolean;
+}
+
+export const GUARANTEE: Guarantee = guaranteeOf({ resolver: NOBODY }, { isDeterministic: false });
+
+export const trustText = (names: Names): string =>
+  `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}; public`;
+
+/** A job that the server already has. */
+export function watched(job: FoundJob): ResultSource {
+  const { id, tasks, names, validator } = job;
+  let goesOn = true;
+  const follow: ResultSource["follow"] = (context, onResult) => {
+    const options = { signal: context.signal, onWarning: warnOnce(context) };
+    return watchScheduledJob(job, { validator, options, onResult }).catch((error: unknown) => {
+      goesOn = !hasCode(error, "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
+      throw error;
+    });
+  };
+  return { id, tasks, names, follow, goesOn: () => goesOn };
+}
+
+interface Waiting {
+  /** Seconds. */
+  readonly timeout?: number | undefined;
+  readonly out?: string | undefined;
+}
+
+/**
+ * Follows a job to its end.
+ *
+ * @returns Why it has ended before each task had a result, if it has.
+ * @throws If the job goes on, with how to come back to it.
+ */
+export async function awaitEnd(
+  context: Context,
+  job: ResultSource,
+  { timeout, out }: Waiting,
+  onResult: (result: ScheduledResult) => Promise<void>,
+): Promise<unknown> {
+  const late = new AbortController();
+  const giveUp = (): void => late.abort(failure("TIMED_OUT", `The job has not ended within ${timeout} s.`));
+  using _ = timeout === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * timeout, 2 ** 31 - 1));
+  const signal = AbortSignal.any([context.signal, late.signal]);
+  const cause = await job.follow({ ...context, signal }, onResult).catch((error: unknown) => error);
+  if (cause !== undefined && job.goesOn())
+    throw context.signal.aborted ? detached(job, out, undefined) : left(cause, job, false);
+  await forgetJob(job.id);
+  return cause;
+}

@@ -1,0 +1,111 @@
+/** Gives the tasks of `job map` and `job run` to a lab's scheduler. */
+import { untilAborted } from "@conun/cli-kit/internal";
+import { defaultJobName } from "@conun/sdk/internal/request";
+import { newJobId, requireFittingMachine, ScheduledJob, termsOf } from "@conun/sdk/internal/streams";
+import type { Conun } from "@conun/sdk/node";
+import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
+import { scheduledPlan } from "../../../lab/plan.ts";
+import { shortId } from "../job-id.ts";
+import type { Lab } from "../last-lab.ts";
+import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
+import { warnOnce } from "../plan/warnings.ts";
+import { updateRecord } from "../record/record.ts";
+import { labFor } from "../scheduled.ts";
+import { checkDestination, type JobOrder } from "../submit/post.ts";
+import { forgetJob, postingStore, type ScheduledPosting, scheduledStore } from "../submit/unfinished.ts";
+import { findScheduled } from "./find.ts";
+import { type ResultSource, watched } from "./source.ts";
+
+export interface Submission extends ResultSource {
+  /** In place of `follow`: returns once the server has all tasks. */
+  store(context: Context): Promise<void>;
+}
+
+/**
+ * Prepares a job, or finds the one that the same command began before it was interrupted. Its tasks are sent by `follow`.
+ *
+ * @returns Undefined if the job goes to the market.
+ */
+export async function prepareScheduled(
+  context: Context,
+  conun: Conun,
+  order: JobOrder,
+): Promise<Submission | undefined> {
+  const { program, inputs, options } = order;
+  const seed = order.seed?.value ?? 0n;
+  // Results are final as they arrive, and the commands keep their own time.
+  const { timeout: _timeout, final: _final, ...ofJob }: JobOptions & WaitingOptions = options;
+  const lab = await labFor(context, conun, program, ofJob);
+  if (lab === undefined || (await postingStore(conun.client, order, seed).read()) !== undefined) return undefined;
+  const store = scheduledStore(conun.client, order, seed);
+  const stamp = inputs.stamp(0, inputs.count);
+  const earlier = await unchanged(context, await store.read(), stamp);
+  const found = earlier && (await findScheduled(context, conun, earlier.jobId));
+  if (found !== undefined) context.out.note("this command was interrupted earlier: resuming its job");
+  if (found !== undefined && found.status !== "open") {
+    context.out.note(`job ${shortId(found.id)}`);
+    return { ...watched(found), store: async () => undefined };
+  }
+
+  await checkDestination(order, (earlier ?? order.reused) !== undefined);
+  const work = { program, options: { ...estimateOptions(options), signal: context.signal } };
+  await requireFittingMachine(conun.client, work);
+  context.out.note(scheduledPlan(inputs.count, termsOf(work), lab.names), "plan");
+  const { jobId } = earlier ?? (await store.add({ jobId: newJobId(), stamp }));
+  await order.seed?.markUsed();
+  await updateRecord(jobId, { seed: String(seed) });
+  return submission(lab, order, jobId);
+}
+
+async function unchanged(
+  { out }: Context,
+  posting: ScheduledPosting | undefined,
+  stamp: string,
+): Promise<ScheduledPosting | undefined> {
+  if (posting === undefined || posting.stamp === stamp) return posting;
+  await forgetJob(posting.jobId);
+  out.note(
+    `the inputs have changed since this command posted job ${shortId(posting.jobId)}, which keeps running; this is a new job`,
+  );
+  return undefined;
+}
+
+function submission({ conun, names, validator, program }: Lab, order: JobOrder, id: ResultSource["id"]): Submission {
+  const { inputs, options } = order;
+  let job: ScheduledJob | undefined;
+  const start = (context: Context, onResult: Parameters<ResultSource["follow"]>[1]): ScheduledJob => {
+    const chosen = estimateOptions({ ...options, seed: order.seed?.value ?? 0n });
+    const name = options.name ?? defaultJobName(program, chosen, options.command);
+    const own = { name, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal: context.signal };
+    const parts = { validator, program, client: conun.client, options: { ...chosen, ...own }, onResult };
+    job = new ScheduledJob({ ...parts, id, isDetachable: true });
+    job.addAll(inputs.read(), inputs.count);
+    job.end();
+    const announce = (): void => context.out.note(`job ${shortId(id)}`);
+    job.stored().then(announce, () => undefined);
+    return job;
+  };
+  const explain = (context: Context, error: unknown): unknown =>
+    context.signal.aborted && job?.isDetached === false
+      ? cliError("INTERRUPTED", "Interrupted before the lab had all tasks, so the job was cancelled.")
+      : error;
+  return {
+    ...{ id, names, tasks: inputs.count },
+    goesOn: () => job?.isDetached === true,
+    follow: (context, onResult) =>
+      start(context, onResult).done.catch((error: unknown) => Promise.reject(explain(context, error))),
+    async store(context) {
+      const leaving = new AbortController();
+      const signal = AbortSignal.any([context.signal, leaving.signal]);
+      // A result that arrives meanwhile must not count as fetched.
+      const started = start({ ...context, signal }, () => untilAborted(signal));
+      await started.stored().catch(async (error: unknown) => {
+        await forgetJob(id);
+        throw explain(context, error);
+      });
+      leaving.abort();
+      await started.done.catch(() => undefined);
+    },
+  };
+}

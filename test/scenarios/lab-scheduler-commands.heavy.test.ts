@@ -1,0 +1,127 @@
+// The job commands through the scheduler of a real validator, with real workers and containers.
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { type Computer, type Lab, startLab } from "../lib/lab.ts";
+import { testImage } from "../lib/podman.ts";
+import { until } from "../lib/until.ts";
+
+/** Each input is a number of seconds to sleep and an exit code. */
+const SCRIPT = 'read seconds code; sleep $seconds; echo "slept $seconds"; echo "leaving" >&2; exit $code';
+
+describeWithEngines("the job commands in a lab with a scheduler", function () {
+  this.timeout(600_000);
+  let lab: Lab;
+  let [ada, bob]: Computer[] = [];
+  let image: string;
+
+  const textAt = (...names) => readFileSync(join(ada.folder, ...names), "utf8");
+  const json = async (computer, line) => JSON.parse((await computer.run(`conun ${line} --output json`)).out);
+  const jobOf = (command) => until("the job", () => /job (0x[\da-f]{8})\n/.exec(command.log)?.[1]);
+  const says = (command, text) => until(text, () => command.log.includes(text), { context: () => command.log });
+
+  function writeInputs(folder, files) {
+    mkdirSync(join(ada.folder, folder), { recursive: true });
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(ada.folder, folder, name), `${text}\n`);
+  }
+  const map = (folder, ...more) => [
+    ...["conun", "job", "map", "--image", image, "--inputs", folder, "--out", `${folder}-out`, ...more],
+    ...["--", "sh", "-c", SCRIPT],
+  ];
+
+  before(async () => {
+    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    const invitation = await lab.invite("desktops --worker --machines 2");
+    const desktop = (name) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "1" } });
+    [ada, bob] = await Promise.all([lab.user("ada"), lab.user("bob"), desktop("pc1"), desktop("pc2")]);
+    image = await testImage(lab.computer("image").folder, ["sh", "sleep"]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("writes a map's results, reports a failure as it happens, and then computes only what has changed", async () => {
+    writeInputs("a", { "first.txt": "0 3", "second.txt": "0 0", "third.txt": "4 0" });
+    const failing = ada.start(map("a"));
+    await says(failing, "task 0 failed on pc");
+    expect(existsSync(join(ada.folder, "a-out", "third.txt"))).to.equal(false);
+    expect(await failing.ended).not.to.equal(0);
+    expect(failing.out).to.contain("3 of 3 in a-out, 1 of them failed");
+    expect([textAt("a-out", "third.txt"), textAt("a-out", ".stderr", "0.txt")]).to.deep.equal([
+      "slept 4\n",
+      "leaving\n",
+    ]);
+    expect(textAt("a-out", "index.csv")).to.match(
+      /\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,trust in pool lab; public\n/,
+    );
+
+    writeInputs("a", { "first.txt": "0 0" });
+    const mended = JSON.parse((await ada.run(map("a", "--output", "json"))).out);
+    expect(mended).to.include({ ok: true, written: 3, reused: 2, final: true });
+    expect(textAt("a-out", "first.txt")).to.equal("slept 0\n");
+    const { jobs } = await json(ada, "job list");
+    expect(jobs.map(({ tasks, failed, state }) => `${tasks} ${failed} ${state}`)).to.deep.equal([
+      "1 0 done",
+      "3 1 done",
+    ]);
+    expect((await json(bob, "job list")).jobs).to.deep.equal([]);
+  });
+
+  it("gives the results again to their user and the administrator, and to nobody else", async () => {
+    const [{ jobId }] = (await json(bob, "job list --all")).jobs;
+    for (const reader of [ada, lab.server]) {
+      expect(await json(reader, `job get ${jobId.slice(0, 10)} --out again`)).to.include({ ok: true, written: 1 });
+    }
+    expect(textAt("again", "first.txt")).to.equal("slept 0\n");
+    expect(await bob.refused(`conun job get ${jobId} --out stolen`)).to.contain("Only its user and the administrator");
+    expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("The lab's scheduler runs job");
+  });
+
+  for (const signal of ["SIGINT", "SIGKILL"] as const) {
+    it(`lets a job go on after ${signal}, and resumes it with the same command`, async () => {
+      writeInputs(signal, { "quick.txt": "0 0", "slow.txt": "4 0" });
+      const first = ada.start(map(signal));
+      await says(first, "1/2 results in");
+      await first.end(signal);
+      if (signal === "SIGINT") expect(first.log).to.contain("it keeps running");
+      const second = await ada.run(map(signal));
+      expect(await jobOf(second)).to.equal(await jobOf(first));
+      expect([textAt(`${signal}-out`, "quick.txt"), textAt(`${signal}-out`, "slow.txt")]).to.deep.equal([
+        "slept 0\n",
+        "slept 4\n",
+      ]);
+    });
+  }
+
+  it("shows a detached job in the queue, and lets its running tasks finish when it is cancelled", async () => {
+    writeInputs("c", { 1: "20 0", 2: "20 0", 3: "20 0" });
+    const { jobId } = JSON.parse((await ada.run(map("c", "--no-wait", "--name", "sweep", "--output", "json"))).out);
+    const id = jobId.slice(0, 10);
+    const { out } = await bob.run("conun status");
+    expect(out).to.match(new RegExp(`pc1 +busy .* 1 of ${id} \\(ada\\).*\nada +${id} +sweep .* 0/3 +2 +1 +pc1`, "s"));
+    expect(await bob.refused(`conun job cancel ${id} --yes`)).to.contain("only its user and the administrator");
+    expect(await json(ada, `job cancel ${id} --yes`)).to.include({ running: 2 });
+    expect(await ada.refused(`conun job get ${id} --out c-out`)).to.contain("The job was cancelled");
+    expect((await ada.run(`conun job describe ${id}`)).out).to.match(/state +cancelled\nprogress +2 done, 1 stopped/);
+    writeInputs("c", { 3: "0 0" });
+    expect(JSON.parse((await ada.run(map("c", "--output", "json"))).out)).to.include({ ok: true, reused: 2 });
+  });
+
+  it("runs a single task, which the administrator can stop", async () => {
+    const run = (input) =>
+      ada.start(["conun", "job", "run", "--image", image, "--input", "-", "--", "sh", "-c", SCRIPT], { input });
+    const quick = run("0 0\n");
+    expect([await quick.ended, quick.out], quick.log).to.deep.equal([0, "slept 0\n"]);
+    const endless = run("3000 0\n");
+    await lab.server.run(`conun job cancel ${await jobOf(endless)} --now --yes`);
+    expect(await endless.ended).not.to.equal(0);
+    expect(endless.log).to.contain("The job was cancelled");
+  });
+
+  it("refuses a job that no machine fits, or whose first task the quota does not cover, also without waiting", async () => {
+    writeInputs("d", { one: "0 0" });
+    expect(await ada.refused(map("d", "--threads", "64", "--no-wait"))).to.contain("POOL_UNFIT");
+    await lab.server.run("conun network quota ada --compute 1h");
+    expect(await ada.refused(map("d", "--no-wait"))).to.contain("A task may use 4 thread-hours");
+    expect((await ada.run("conun status")).out).to.contain("no job is waiting or running");
+  });
+});
