@@ -55,10 +55,10 @@ class Process(unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ, CONUN_COMMAND=str(command)))
         shown = []
         session = Session(warn=shown.append, on_failure=shown.append)
-        session.run([], Request("first", shown.append))
+        session.run([], Request("first"))
         self.assertEqual(shown, ["warning: renamed"])
         for job in ["second", "third"]:
-            self.assertRaises(SessionEnded, session.run, [], Request(job, shown.append))
+            self.assertRaises(SessionEnded, session.run, [], Request(job))
         session.close()
         self.assertRegex(shown[-1], "unexpectedly.\nout of memory\n.*cancel 0x12 --now")
         self.assertEqual(session.unconfirmed(), ["first"])

@@ -1,4 +1,4 @@
-"""Runs each job or group of Snakemake as a CONUN job of one task. A group may need several in turn."""
+"""Runs each job or group of Snakemake as a CONUN task. A group may need several in turn."""
 
 import functools
 import random
@@ -168,9 +168,10 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         ignored = f"logs/*,{FOLDER}/*,{RECEIVED}"
         receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", f"--compare-ignore={ignored}"]
 
-        def on_posted(job_id: str) -> None:
+        def on_posted(job_id: str, number: int | None) -> None:
             info.external_jobid = job_id
-            self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is CONUN job {job_id}.")
+            part = "" if number is None else f"task {number} of "
+            self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is {part}CONUN job {job_id}.")
 
         try:
             self._run_in_first_image(info.job, task, receiving, on_posted)
@@ -191,7 +192,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             take_logs(result, task.declared, self._placer)
             shutil.rmtree(task.folder, ignore_errors=True)
 
-    def _run_in_first_image(self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str], None]) -> None:
+    def _run_in_first_image(self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str, int | None], None]) -> None:
         """Like Snakemake, it falls back from a pinned list to the environment file."""
         *pinned, last = task.images
         for image in set(pinned) - self._failed_images:

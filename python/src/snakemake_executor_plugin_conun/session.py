@@ -37,8 +37,10 @@ class RequestFailed(WorkflowError):
 class Request:
     # Snakemake's job or group.
     job: Any = None
-    on_posted: Callable[[str], None] = lambda _: None
+    on_posted: Callable[[str, int | None], None] = lambda *_: None
     job_id: str = ""
+    # Its number in the job, if a lab's scheduler runs the workflow as one job.
+    task: int | None = None
     # The end of a failed task's log.
     log: str = ""
     # With the answer, if the request is a question.
@@ -52,7 +54,8 @@ class Request:
                 return UNNAMED_SECRET
             case "TASKS_FAILED":
                 ending = re.sub(r"^Task 0", "The task", failure["message"])
-                return as_text(f"{self.log}\n{ending}\nIts whole log: conun job logs {self.job_id}".lstrip())
+                advice = f"Its whole log: conun job logs {self.job_id}" if self.task is None else ""
+                return as_text(f"{self.log}\n{ending}\n{advice}".strip())
         return with_hint(failure)
 
 
@@ -157,7 +160,7 @@ class Session:
         if failure := next((line for line in self._last_lines if "code" in line), None):
             return with_hint(failure)
         notes = [line["note"] for line in self._last_lines if "note" in line]
-        posted = [request.job_id for request in self._requests.values() if request.job_id]
+        posted = dict.fromkeys(request.job_id for request in self._requests.values() if request.job_id)
         stops = [f"To stop its job, run: conun job cancel {job_id} --now" for job_id in posted]
         return as_text("\n".join(["The command `conun` ended unexpectedly.", *notes, *stops]))
 
@@ -179,7 +182,8 @@ class Session:
                 request.log = line["note"]
             case "posted":
                 request.job_id = line["jobId"]
-                request.on_posted(request.job_id)
+                request.task = line.get("task")
+                request.on_posted(request.job_id, request.task)
             case "delivered":
                 request.delivered.set_result(None)
             case "machines":

@@ -44,6 +44,8 @@ export interface StageOptions
     Pick<MapOptions, "pool" | "private" | "limits" | "onWarning"> {
   /** Set if the user has chosen the program's disk, which then stays. */
   readonly disk?: number | undefined;
+  /** @internal Takes the place of {@link fitProgram}. */
+  readonly fit?: typeof fitProgram | undefined;
 }
 
 export interface Staged {
@@ -91,7 +93,7 @@ export async function stageFiles(
   if (inputBytes === undefined) return { program: given, read, sizes };
 
   await requireNoSecretFiles(local.found(), options, { files: SEARCHED_INPUT_FILES });
-  const program = await fitProgram(conun, given, inputBytes, options);
+  const program = await (options.fit ?? fitProgram)(conun, given, inputBytes, options);
   const hashed = await hashAll(client, sizes, options);
   const paths = new Map([...hashed].map(([path, { cid }]) => [cid, path]));
   const describe = (path: string): StoredFile => {
@@ -117,7 +119,8 @@ export async function stageFiles(
   return { program: sizes.size === 0 ? program : Object.assign(program, { uploadFiles }), read: staged, sizes };
 }
 
-async function fitProgram(
+/** Gives a program room for input files of this size. @throws ConunError `POOL_UNFIT` if no worker can run it then. */
+export async function fitProgram(
   conun: Pick<Conun, "client" | "load">,
   { bytes, name, publish, traits }: LoadedProgram,
   inputBytes: number,

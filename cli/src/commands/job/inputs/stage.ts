@@ -25,6 +25,8 @@ import { namedFileWarnings } from "./exposure.ts";
 import { type MapInputs, sizeOf } from "./inputs.ts";
 import { listed } from "./reading.ts";
 
+export type FitOptions = Pick<NonNullable<Parameters<typeof stageFiles>[3]>, "fit">;
+
 export interface StagedJob {
   readonly program: LoadedProgram;
   readonly inputs: MapInputs;
@@ -42,7 +44,7 @@ export async function stageInputs(
   place: string,
   loaded: LoadedProgram,
   inputs: MapInputs,
-  options: CommandOptions & TableOptions,
+  options: CommandOptions & TableOptions & FitOptions,
 ): Promise<StagedJob> {
   const { out, signal } = context;
   if (loaded.traits.isDeterministic) {
@@ -102,7 +104,7 @@ export async function fitToTasks(
   conun: Conun,
   program: LoadedProgram,
   read: () => TaskInputs,
-  options: CommandOptions,
+  options: CommandOptions & FitOptions,
 ): ReturnType<typeof stageFiles> {
   using shown = following(context);
   const staged = await stageFiles(conun, program, read, {
@@ -110,6 +112,7 @@ export async function fitToTasks(
     ...uploadOptionsOf(options),
     pool: options.pool,
     private: options.private,
+    fit: options.fit,
     disk: inBytes(options.disk),
     limits: { memoryBytes: inBytes(options.memory) },
     onWarning: warnOnce(context),

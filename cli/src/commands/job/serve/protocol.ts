@@ -24,7 +24,8 @@ export interface MachineSize {
 export type ServeEvent =
   | { readonly event: "machines"; readonly machines: readonly MachineSize[] }
   | { readonly event: "note"; readonly note: string }
-  | { readonly event: "posted"; readonly jobId: string }
+  /** A request that has a `task` is that task of a scheduled job, which it shares with the other requests. */
+  | { readonly event: "posted"; readonly jobId: string; readonly task?: number }
   /** The task has succeeded, and its result is in the folder, which is not touched again. */
   | { readonly event: "delivered" }
   /** The job is over, and the chain has no other result than the delivered one. */

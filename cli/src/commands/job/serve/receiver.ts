@@ -6,13 +6,13 @@ import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { survivingOutages } from "../../../outages.ts";
-import { ResultsFolder } from "../results/folder.ts";
 import { disputedFailure } from "../results/guarantee.ts";
 import { outcome, requireAllOk } from "../results/results.ts";
 import { JobScreen } from "../track/follow.ts";
 import { showRun } from "../track/run.ts";
 import type { Followed } from "./followers.ts";
 import type { MapArguments } from "./protocol.ts";
+import { saveResult } from "./save.ts";
 
 interface ReceiverParts {
   readonly context: Context;
@@ -53,7 +53,7 @@ export class Receiver implements Followed {
       this.isArriving = true;
       last = result;
       if (this.#delivered !== undefined) return;
-      await this.#save(result, signal);
+      await saveResult(context, options.out, result);
       if (deliversEarly && outcome(result) === "ok") this.#deliver(result);
     };
     // A trusted lab streams results only under its default checks, which spare a job of one task.
@@ -70,15 +70,6 @@ export class Receiver implements Followed {
     if (disputed !== undefined) throw disputed;
     requireAllOk([last]);
     if (this.#delivered === undefined) this.#deliver(last);
-  }
-
-  async #save(result: TaskResult, signal: AbortSignal): Promise<void> {
-    const { context, options } = this.#parts;
-    const writer = await new ResultsFolder(options.out).openWriter(1);
-    writer.downloads = { signal };
-    await writer.write(result, true);
-    if (writer.unreadable !== undefined) context.out.note(`warning: ${writer.unreadable}`);
-    if (writer.renamed.warning !== undefined) context.out.note(writer.renamed.warning);
   }
 
   #deliver(result: TaskResult): void {

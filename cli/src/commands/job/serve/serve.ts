@@ -9,7 +9,7 @@ import { parseMapArguments, parseRequest, type ServeEvent, type ServeRequest } f
 import { Session } from "./session.ts";
 
 /**
- * `conun job serve`, which only the Snakemake plugin uses: runs a job for each line of standard input, and cancels the
+ * `conun job serve`, which only the Snakemake plugin uses: runs a task for each line of standard input, and cancels the
  * unfinished ones when that closes.
  *
  * @param newCommandLine Makes the parser of a request's arguments.
@@ -34,7 +34,7 @@ export async function serveCommand(given: Context, newCommandLine: () => Command
   } catch (error) {
     session.end(error);
   }
-  await Promise.all(running);
+  await Promise.all([...running, session.close()]);
   if (session.failure !== undefined) throw session.failure;
   given.signal.throwIfAborted();
 }

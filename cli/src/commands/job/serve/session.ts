@@ -1,8 +1,9 @@
-/** Takes any number of jobs from their posting to their end, over one connection. */
+/** Takes any number of requests to their end, over one connection. Each is a market job or a scheduled task. */
 import { addAbortListener, setMaxListeners } from "node:events";
 import { ConunError, describeError, type Job } from "@conun/sdk";
-import { hasCode, sleep } from "@conun/sdk/internal";
+import { hasCode, plainLog, sleep } from "@conun/sdk/internal";
 import { requireNotStopped, streamOfSalt } from "@conun/sdk/internal/pools";
+import type { AddedTask } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import pRetry from "p-retry";
 import type { Context } from "../../../globals.ts";
@@ -10,6 +11,7 @@ import { COMMAND } from "../../../name.ts";
 import { survivingOutages } from "../../../outages.ts";
 import { attachJob } from "../job-id.ts";
 import { postingFailed } from "../results/collect.ts";
+import { requireAllOk } from "../results/results.ts";
 import { cancelJob } from "../settle/cancel.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { Followers } from "./followers.ts";
@@ -17,7 +19,10 @@ import { machineSizes } from "./machines.ts";
 import { Poster } from "./poster.ts";
 import type { MachineSize, MapArguments, ServeEvent } from "./protocol.ts";
 import { Receiver } from "./receiver.ts";
+import { saveResult } from "./save.ts";
 import { Slots } from "./slots.ts";
+import { Stager } from "./stager.ts";
+import { Submitter } from "./submitter.ts";
 
 const POSTINGS_AT_ONCE = 4;
 const CANCELLATIONS_AT_ONCE = 16;
@@ -38,8 +43,10 @@ export class Session {
   readonly #context: Context;
   readonly #conun: Conun;
   readonly #poster: Poster;
+  readonly #submitter: Submitter;
   readonly #followers = new Followers();
   readonly #posting = new Slots(POSTINGS_AT_ONCE);
+  readonly #submitting = new Slots(POSTINGS_AT_ONCE);
   readonly #cancelling = new Slots(CANCELLATIONS_AT_ONCE);
   /** The first job of the session's task stream. */
   #streamJob: Job | undefined;
@@ -49,7 +56,9 @@ export class Session {
     setMaxListeners(0, this.signal);
     this.#context = context;
     this.#conun = conun;
-    this.#poster = new Poster(conun);
+    const stager = new Stager(conun);
+    this.#poster = new Poster(conun, stager);
+    this.#submitter = new Submitter({ context, conun, stager, onFailure: (error) => this.end(error) });
   }
 
   end(failure?: unknown): void {
@@ -57,19 +66,42 @@ export class Session {
     this.#ended.abort();
   }
 
+  /** Ends the scheduled job, after the session's own end. */
+  close(): Promise<void> {
+    return this.#submitter[Symbol.asyncDispose]();
+  }
+
   machines(pool: string | undefined): Promise<MachineSize[]> {
     const read = survivingOutages(({ signal }) => machineSizes(this.#conun.client, pool, signal));
     return read({ ...this.#context, signal: this.signal });
   }
 
-  /** Resolves when the chain has the job's result. If it rejects, it leaves no task running. */
+  /** Resolves when the chain or the scheduler has recorded the result. If it rejects, it leaves no task running. */
   async run(request: MapArguments, send: (event: ServeEvent) => void): Promise<void> {
     const note: Context["out"]["note"] = (line, kind) => {
       if (kind === undefined) send({ event: "note", note: line });
     };
-    const interrupted = new AbortController();
     const out = { ...this.#context.out, live: false, note };
-    const context = { ...this.#context, out, yes: request.yes, signal: interrupted.signal };
+    const context = { ...this.#context, out, yes: request.yes, signal: this.signal };
+    const task = await this.#submit(context, request);
+    if (task === undefined) return this.#runOnMarket(context, request, send);
+    send({ event: "posted", jobId: task.jobId, task: task.number });
+    const result = { ...(await task.result), index: 0 };
+    await untilFetched(context, () => survivingOutages(saveResult)(context, request.options.out, result));
+    if (result.log?.length) out.note(`task ${task.number} failed; its log:\n${plainLog(result.log)}`);
+    requireAllOk([result]);
+    send({ event: "delivered" });
+  }
+
+  async #submit(context: Context, request: MapArguments): Promise<AddedTask | undefined> {
+    using _ = await this.#submitting.take(context.signal);
+    return await survivingOutages((own) => this.#submitter.submit(own, request))(context);
+  }
+
+  async #runOnMarket(given: Context, request: MapArguments, send: (event: ServeEvent) => void): Promise<void> {
+    this.signal.throwIfAborted();
+    const interrupted = new AbortController();
+    const context = { ...given, signal: interrupted.signal };
     let isDelivered = false;
     const onDelivered = (): void => {
       isDelivered = true;
@@ -85,7 +117,8 @@ export class Session {
       send({ event: "posted", jobId: job.id });
       await forgetJob(job.id);
       const { options } = request;
-      await this.#receive(context, new Receiver({ context, conun: this.#conun, job, options, onDelivered }));
+      const receiver = new Receiver({ context, conun: this.#conun, job, options, onDelivered });
+      await untilFetched(context, () => this.#followers.follow(receiver, context.signal));
     } catch (error) {
       if (!context.signal.aborted) await this.#endIfStopped();
       if (!context.signal.aborted && isDelivered) this.end(error);
@@ -114,19 +147,6 @@ export class Session {
     return job;
   }
 
-  async #receive({ out, signal }: Context, receiver: Receiver): Promise<void> {
-    for (;;) {
-      try {
-        return await this.#followers.follow(receiver, signal);
-      } catch (error) {
-        const { code, message } = describeError(error);
-        if (signal.aborted || !TEMPORARY.includes(code)) throw error;
-        out.note(`warning: ${message} The job is kept, and fetched when that is fixed.`);
-        await sleep(RETRY_MS, signal);
-      }
-    }
-  }
-
   async #cancel(interrupted: Context, jobId: string, job: Job | undefined): Promise<void> {
     const context = { ...interrupted, signal: new AbortController().signal };
     const cancel = async (): Promise<void> => {
@@ -149,5 +169,19 @@ export class Session {
   async #endIfStopped(): Promise<void> {
     if (this.#streamJob === undefined) return;
     await requireNotStopped(this.#streamJob, this.signal).catch((error: unknown) => this.end(error));
+  }
+}
+
+/** Repeats the fetching of a result after the failures that may pass. */
+async function untilFetched({ out, signal }: Context, fetch: () => Promise<void>): Promise<void> {
+  for (;;) {
+    try {
+      return await fetch();
+    } catch (error) {
+      const { code, message } = describeError(error);
+      if (signal.aborted || !TEMPORARY.includes(code)) throw error;
+      out.note(`warning: ${message} The job is kept, and fetched when that is fixed.`);
+      await sleep(RETRY_MS, signal);
+    }
   }
 }

@@ -1,0 +1,101 @@
+import { holdFiles } from "../../files/holds.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { searchedInputs } from "../../requester/plan/input-secrets.ts";
+import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
+import type { LoadedProgram } from "../../requester/plan/program.ts";
+import type { StreamResult } from "../../requester/streams/types.ts";
+import { collectFiles } from "../../requester/submit/input-files.ts";
+import { keptUntil } from "../../scheduler/payloads.ts";
+import { httpStorage } from "../../storage/http/http-storage.ts";
+import type { Storage } from "../../storage/storage.ts";
+import { ScheduledJob, type ScheduledJobParts } from "./scheduled-job.ts";
+import type { Work } from "./task-terms.ts";
+
+interface MixedJobParts extends Pick<ScheduledJobParts, "client" | "validator"> {
+  readonly onWarning: (text: string) => void;
+  /** Gets what has cancelled the whole job. */
+  readonly onFailure: (error: unknown) => void;
+}
+
+export interface AddedTask {
+  readonly jobId: JobId;
+  readonly number: number;
+  /** Rejects if the task cannot start, or if the job ends first. */
+  readonly result: Promise<StreamResult>;
+}
+
+/** How long a job without tasks waits for the server to confirm its end. */
+const ENDING_MS = 5_000;
+
+/** A scheduled job whose tasks each have their own program and limits. It begins with its first task. */
+export class MixedJob implements AsyncDisposable {
+  readonly #parts: MixedJobParts;
+  readonly #storage: Storage;
+  readonly #cancelled = new AbortController();
+  /** Programs that differ only in their resources share the function that publishes their image. */
+  readonly #published = new WeakMap<NonNullable<LoadedProgram["publish"]>, Promise<void>>();
+  readonly #waiting = new Map<number, PromiseWithResolvers<StreamResult>>();
+  #job: ScheduledJob | undefined;
+
+  constructor(parts: MixedJobParts) {
+    this.#parts = parts;
+    this.#storage = httpStorage({ url: `${parts.validator}/storage` });
+  }
+
+  /**
+   * Stores a task's image and files, and adds it. A failure affects no other task.
+   *
+   * @param given Has one task.
+   */
+  async add(work: Work, given: TaskInputs): Promise<AddedTask> {
+    const { program, options } = work;
+    const { signal } = options;
+    const { inputs, files, upload } = await collectFiles(program, searchedInputs(given, options), false);
+    const [first] = await Array.fromAsync(inputs, (input) => toTask(input, program.name));
+    if (first === undefined) throw new TypeError("There is no task to add.");
+    const input = typeof first === "function" ? await first() : first;
+    await Promise.all([this.#publish(work), upload(this.#storage, signal)]);
+    signal?.throwIfAborted();
+    this.#job ??= this.#start(program);
+    const job = this.#job;
+    await holdFiles(this.#parts.client, this.#storage, { jobId: job.id, until: keptUntil() }, files(), signal);
+    signal?.throwIfAborted();
+    const ending = Promise.withResolvers<StreamResult>();
+    const number = job.addOwn({ ...work, input, onRefused: ending.reject });
+    this.#waiting.set(number, ending);
+    const forget = (): boolean => this.#waiting.delete(number);
+    ending.promise.then(forget, forget);
+    return { jobId: job.id, number, result: ending.promise };
+  }
+
+  /** Ends the job, and cancels it if a task is unfinished. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#waiting.size > 0) this.#cancelled.abort();
+    else this.#job?.end();
+    using _ = setTimeout(() => this.#cancelled.abort(), ENDING_MS);
+    await this.#job?.done.catch(() => undefined);
+  }
+
+  /** What has failed is tried again for the next task. */
+  async #publish({ program: { publish }, options }: Work): Promise<void> {
+    if (publish === undefined) return;
+    try {
+      await this.#published.getOrInsertComputed(publish, () => publish(this.#storage, options));
+    } catch (error) {
+      this.#published.delete(publish);
+      throw error;
+    }
+  }
+
+  #start({ publish: _, ...program }: LoadedProgram): ScheduledJob {
+    const { client, validator, onWarning, onFailure } = this.#parts;
+    const { signal } = this.#cancelled;
+    const onResult = async (result: StreamResult): Promise<void> => this.#waiting.get(result.index)?.resolve(result);
+    const job = new ScheduledJob({ client, validator, program, options: { onWarning, signal }, onResult });
+    job.done.catch((error: unknown) => {
+      if (!signal.aborted) onFailure(error);
+      for (const { reject } of this.#waiting.values()) reject(error);
+    });
+    return job;
+  }
+}
