@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { ReadableStream as NodeStream } from "node:stream/web";
+import type { LogBook } from "@conun/sdk/internal/database";
 import { noteStreamed } from "@conun/sdk/internal/node";
 import {
   type AssignmentLookup,
@@ -19,7 +20,6 @@ import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { LoadBook } from "./load-book.ts";
-import type { LogBook } from "./log-book.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 import type { Relay } from "./relay.ts";
 

@@ -1,10 +1,10 @@
+import type { LogBook } from "@conun/sdk/internal/database";
 import { LOG_MESSAGE, type LogUpload, logUploadSchema, signerOfLogs } from "@conun/sdk/internal/pools";
 import { type AssignmentLookup, SIGNATURE_HEADER, storageError, within } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { BusyError } from "./gate.ts";
 import { type Call, parseBody, readBody } from "./http-call.ts";
 import { jobOf, whole } from "./job-routes.ts";
-import type { LogBook } from "./log-book.ts";
 
 /** Uploads of one client. Each costs the check of a signature. */
 const RATE = { uploads: 256, periodMs: 5_000 } as const;
@@ -25,9 +25,10 @@ export class LogRoutes {
       signer !== undefined &&
       (book.hasWriter(jobId, signer) ||
         c.env.mailboxes?.hasWorker(jobId, signer) ||
-        signer === (await holderOf(lookup, jobId, claim, c.env.signal)));
+        (claim !== null && signer === (await holderOf(lookup, jobId, claim, c.env.signal))));
     if (!isAllowed) {
-      const message = `The logs are not signed by the holder of slot ${claim.slot} of batch ${claim.batch}.`;
+      const slot = claim === null ? "any slot" : `slot ${claim.slot} of batch ${claim.batch}`;
+      const message = `The logs are not signed by the holder of ${slot}.`;
       throw storageError("STORAGE_DENIED", message, undefined, "Sign them with the operator's key, after its claim.");
     }
     book.add(jobId, signer, chunks);
@@ -62,7 +63,7 @@ function logsOf({ env: { logs } }: Call): { readonly book: LogBook; readonly loo
 async function holderOf(
   lookup: AssignmentLookup,
   jobId: Hex,
-  claim: LogUpload["claim"],
+  claim: NonNullable<LogUpload["claim"]>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const slot = { ...claim, market: claim.market as Hex, jobId };

@@ -1,6 +1,8 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
+import { join } from "node:path";
 import { PROTOCOL_VERSION } from "@conun/sdk/internal";
+import { LOG_LIMITS, LogBook } from "@conun/sdk/internal/database";
 import { NetworkLookup } from "@conun/sdk/internal/pools";
 import {
   type GroupStatus,
@@ -22,8 +24,8 @@ import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
+import { openDatabase } from "./ledger.ts";
 import { LoadBook } from "./load-book.ts";
-import { LOG_LIMITS, LogBook } from "./log-book.ts";
 import { CheckpointCopies } from "./mailbox/checkpoint-copies.ts";
 import { Mailboxes } from "./mailbox/mailboxes.ts";
 import { OutputUploads } from "./output-uploads.ts";
@@ -200,7 +202,8 @@ class Service implements StorageService {
   #openLogs(): HttpServerOptions["logs"] {
     const { assignments, dataDir, now = Date.now, quotaBytes = DEFAULT_QUOTA } = this.#options;
     const totalBytes = Math.min(LOG_LIMITS.totalBytes, LOG_SHARE * quotaBytes);
-    this.#logs = new LogBook(dataDir, { ...LOG_LIMITS, totalBytes }, now);
+    const logsPath = dataDir === null ? ":memory:" : join(dataDir, "logs.sqlite");
+    this.#logs = new LogBook((schema) => openDatabase(logsPath, schema), { ...LOG_LIMITS, totalBytes }, now);
     const lookup = assignments ?? this.#chain?.lookup;
     return lookup && { book: this.#logs, lookup };
   }

@@ -8,7 +8,8 @@ import { testImage } from "../lib/podman.ts";
 import { until } from "../lib/until.ts";
 
 /** Each input is a number of seconds to sleep and an exit code. */
-const SCRIPT = 'read seconds code; sleep $seconds; echo "slept $seconds"; echo "leaving" >&2; exit $code';
+const SCRIPT =
+  'read seconds code; echo arriving >&2; sleep $seconds; echo "slept $seconds"; echo "leaving" >&2; exit $code';
 
 describeWithEngines("the job commands in a lab with a scheduler", function () {
   this.timeout(600_000);
@@ -26,7 +27,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(ada.folder, folder, name), `${text}\n`);
   }
   const map = (folder, ...more) => [
-    ...["conun", "job", "map", "--image", image, "--inputs", folder, "--out", `${folder}-out`, ...more],
+    ...["conun", "job", "map", "--image", image, folder, "--out", `${folder}-out`, ...more],
     ...["--", "sh", "-c", SCRIPT],
   ];
 
@@ -48,7 +49,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(failing.out).to.contain("3 of 3 in a-out, 1 of them failed");
     expect([textAt("a-out", "third.txt"), textAt("a-out", ".stderr", "0.txt")]).to.deep.equal([
       "slept 4\n",
-      "leaving\n",
+      "arriving\nleaving\n",
     ]);
     expect(textAt("a-out", "index.csv")).to.match(
       /\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,trust in pool lab; public\n/,
@@ -74,6 +75,17 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(textAt("again", "first.txt")).to.equal("slept 0\n");
     expect(await bob.refused(`conun job get ${jobId} --out stolen`)).to.contain("Only its user and the administrator");
     expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("The lab's scheduler runs job");
+  });
+
+  it("shows a task's log while it runs, to its user and the administrator alone", async () => {
+    writeInputs("b", { "early.txt": "0 0", "late.txt": "10 2" });
+    const { jobId } = JSON.parse((await ada.run(map("b", "--no-wait", "--output", "json"))).out);
+    const following = ada.start(`conun job logs ${jobId} late.txt -f`);
+    await until("the first line", () => following.out === "arriving\n", { context: () => following.log });
+    expect([await following.ended, following.out]).to.deep.equal([0, "arriving\nleaving\n"]);
+    expect(following.log).to.match(/task 1 failed with exit code 2 after 10(\.\d)? s.* on pc\d/);
+    expect((await lab.server.run(`conun job logs ${jobId}`)).out).to.contain("[0] leaving\n[1] arriving\n");
+    expect(await bob.refused(`conun job logs ${jobId}`)).to.contain("Only its user and the administrator");
   });
 
   for (const signal of ["SIGINT", "SIGKILL"] as const) {

@@ -371,7 +371,7 @@ export function compose({
     soundness,
   });
   const isHeldBack = (): boolean => isStopping() || leases.isContended;
-  const schedulerNode: SchedulerNode = new SchedulerNode({ ...shared, containers, isHeldBack });
+  const schedulerNode: SchedulerNode = new SchedulerNode({ ...shared, containers, isHeldBack, taskLogs });
   const producer = new Producer({
     ...shared,
     announcements,

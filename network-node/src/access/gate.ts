@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { AWAITS_ADMISSION, abortable } from "@conun/sdk/internal";
 import { DECISIONS_PATH, DIRECTORY_PATH } from "@conun/sdk/internal/pools";
-import { SCHEDULER_JOBS_PATH } from "@conun/sdk/internal/scheduler";
+import { SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
 import { ACCESS_HEADER, ACCESS_REFUSALS, USAGE_PATH } from "@conun/sdk/protocol";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, refuseStorage, sendJson } from "../gateway/http.ts";
@@ -36,8 +36,8 @@ export function liftInvitation(
 
 /** Everything but the files of the web app, of script engines and of a release, which are the same on every network. */
 const isGuarded = ({ method }: IncomingMessage, path: string): boolean =>
-  ["/rpc", "/index", SCHEDULER_JOBS_PATH, ...DESCRIBING].includes(path) ||
-  ["/storage/", "/access/", KEEPER_PATH].some((prefix) => path.startsWith(prefix)) ||
+  ["/rpc", "/index", ...DESCRIBING].includes(path) ||
+  ["/storage/", "/access/", `${SCHEDULER_PATH}/`, KEEPER_PATH].some((prefix) => path.startsWith(prefix)) ||
   (path === "/" && method === "POST");
 
 export const isDecision = ({ method }: IncomingMessage, path: string): boolean =>

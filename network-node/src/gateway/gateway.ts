@@ -4,7 +4,7 @@ import type { Duplex } from "node:stream";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/cli-kit/internal";
 import { PROTOCOL_HEADER, PROTOCOL_VERSION } from "@conun/sdk/internal";
 import { clientOf } from "@conun/sdk/internal/node";
-import { SCHEDULER_JOBS_PATH, SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
+import { SCHEDULER_PATH } from "@conun/sdk/internal/scheduler";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
@@ -131,9 +131,9 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
       const isFromOtherSite = request.headers.origin !== undefined && !isKnownPage(request, validatorApps());
       return decisions.answer(request, response, { caller, isFromOtherSite, usage });
     }
-    if (scheduler !== undefined && path === SCHEDULER_JOBS_PATH) {
+    if (scheduler !== undefined && path.startsWith(`${SCHEDULER_PATH}/`)) {
       spend(POINTS.index);
-      return scheduler.answer(request, response, place, caller);
+      return scheduler.answer(request, response, { place, standing: caller, usage });
     }
     if (path === "/index")
       return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });

@@ -1,6 +1,6 @@
 // The two ways to end a job early. Its results so far stay.
+import { hasEnded } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
-import { hasEnded } from "./table.ts";
 
 /** Stops a job's running tasks, and drops the others. */
 export function cancel(cluster: Cluster, job: Job): void {

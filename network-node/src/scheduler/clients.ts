@@ -1,10 +1,10 @@
 // What the scheduler does with its clients' messages, and what it tells them.
-import { type ClientMessage, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import { type ClientMessage, hasEnded, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
 import { cancel, finishClosing } from "./cancellation.ts";
 import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
 import { noteFetched } from "./kept-outputs.ts";
 import { type Blockage, blockageOf } from "./placement.ts";
-import { hasEnded, type JobRow } from "./table.ts";
+import type { JobRow } from "./table.ts";
 
 type Message<Type> = Extract<ClientMessage, { type: Type }>;
 /** Why a request is refused, with a sentence for the user. */

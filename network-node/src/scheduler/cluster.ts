@@ -1,4 +1,5 @@
 import {
+  hasEnded,
   NO_OFFER,
   type Obstacle,
   type Offer,
@@ -10,7 +11,7 @@ import {
 import type { Period } from "../access/periods.ts";
 import { appendLeaf, sha256 } from "./result-tree.ts";
 import { PARTS, Share } from "./share.ts";
-import { hasEnded, type JobRow, type StoredBytes, type TaskRow, type TaskTable } from "./table.ts";
+import type { JobRow, StoredBytes, TaskRow, TaskTable } from "./table.ts";
 import { type TaskEvent, transition } from "./transition.ts";
 
 /** One authenticated connection. */

@@ -38,6 +38,12 @@ const MIGRATIONS = [
 
 const REFUSALS = { locked: "is in use by another process", newer: "was written by a newer version of CONUN" };
 
+/** Makes the error for a database that cannot be opened. */
+export const refusalFor =
+  (path: string) =>
+  (reason: keyof typeof REFUSALS, cause: unknown): Error =>
+    networkError("MEMBER_FOLDER_INVALID", `${path} ${REFUSALS[reason]}.`, { cause });
+
 /** The scheduler's database. Every commit is on disk before it returns. */
 export class Database implements Disposable {
   readonly #connection: DatabaseSync;
@@ -45,10 +51,7 @@ export class Database implements Disposable {
 
   /** @throws NetworkError `MEMBER_FOLDER_INVALID` */
   constructor(path: string) {
-    this.#connection = openExclusiveDatabase(path, {
-      migrations: MIGRATIONS,
-      refuse: (reason, cause) => networkError("MEMBER_FOLDER_INVALID", `${path} ${REFUSALS[reason]}.`, { cause }),
-    });
+    this.#connection = openExclusiveDatabase(path, { migrations: MIGRATIONS, refuse: refusalFor(path) });
   }
 
   /** @returns The id of the last inserted row. */

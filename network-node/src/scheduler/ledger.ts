@@ -1,4 +1,5 @@
 // Pays for a lab's jobs on the market's contracts. See docs/design/scheduler.md, "Statements".
+
 import {
   type Client,
   claimAndCommit,
@@ -22,12 +23,13 @@ import {
 } from "@conun/sdk";
 import { signing } from "@conun/sdk/internal";
 import { mapAtOnce } from "@conun/sdk/internal/node";
+import { hasEnded } from "@conun/sdk/internal/scheduler";
 import { assignmentId, commitment } from "@conun/vm";
 import { toBeHex } from "ethers";
 import type { Database } from "./database.ts";
 import { type StatementTerms, statementSpec } from "./statement-spec.ts";
 import { type Statement, Statements, type UnsettledJob } from "./statements.ts";
-import { hasEnded, TaskTable } from "./table.ts";
+import { TaskTable } from "./table.ts";
 
 export interface LedgerOptions extends StatementTerms {
   readonly database: Database;

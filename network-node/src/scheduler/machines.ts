@@ -1,8 +1,8 @@
 // What the scheduler does with its machines' messages, and with their silence.
-import type { MachineMessage } from "@conun/sdk/internal/scheduler";
+import { hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
 import { PARTS } from "./share.ts";
-import { hasEnded, type TaskRow } from "./table.ts";
+import type { TaskRow } from "./table.ts";
 
 type Message<Type> = Extract<MachineMessage, { type: Type }>;
 

@@ -1,12 +1,12 @@
 // The scheduler's HTTP routes, which list jobs and end them early. They show no program, input or result.
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type JobQuery, type JobSummary, jobNameSchema } from "@conun/sdk/internal/scheduler";
+import { hasEnded, type JobQuery, type JobSummary, jobNameSchema } from "@conun/sdk/internal/scheduler";
 import { z } from "zod";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, sendJson } from "../gateway/http.ts";
 import type { Peer } from "./cluster.ts";
 import type { SchedulerServer } from "./server.ts";
-import { hasEnded, type JobRow, type TaskTable } from "./table.ts";
+import type { JobRow, TaskTable } from "./table.ts";
 
 const MAX_LISTED = 10_000;
 

@@ -1,4 +1,4 @@
-import type { ClientMessage, MachineMessage } from "@conun/sdk/internal/scheduler";
+import { type ClientMessage, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { cancel, close } from "./cancellation.ts";
 import { Clients } from "./clients.ts";
 import { Cluster, type Outgoing, type Peer, type Quota } from "./cluster.ts";
@@ -6,7 +6,7 @@ import type { Database } from "./database.ts";
 import { freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
 import { type Blockage, balanceCopies, blockageOf, dispatch } from "./placement.ts";
-import { hasEnded, type JobRow, TaskTable } from "./table.ts";
+import { type JobRow, TaskTable } from "./table.ts";
 
 /** A request to end a job early, from somebody who may. With `now`, its running tasks stop too. */
 export interface Stop {

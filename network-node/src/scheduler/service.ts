@@ -3,6 +3,7 @@ import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, describeError } from "@conun/sdk";
 import { threadMicrosOf, weiOfThreadMicros } from "@conun/sdk/internal";
+import { SCHEDULER_JOBS_PATH } from "@conun/sdk/internal/scheduler";
 import type { Access, Standing } from "../access/access.ts";
 import { stateOf, totalOf } from "../access/ledger.ts";
 import { type Period, periodOf } from "../access/periods.ts";
@@ -14,6 +15,7 @@ import { SchedulerAccounts } from "./accounts.ts";
 import type { Peer, Quota } from "./cluster.ts";
 import { Database, SCHEDULER_FILE } from "./database.ts";
 import { JOBS_AT_ONCE, StatementLedger } from "./ledger.ts";
+import { LOGS_FILE, type LogRequest, SchedulerLogs } from "./logs.ts";
 import { answerQuery } from "./queries.ts";
 import { SchedulerServer } from "./server.ts";
 import { STATEMENT_MICROS, Statements } from "./statements.ts";
@@ -35,6 +37,7 @@ const POSTING_FUNDS = BigInt(JOBS_AT_ONCE) * weiOfThreadMicros(3 * STATEMENT_MIC
 export class SchedulerService implements AsyncDisposable {
   readonly #options: SchedulerServiceOptions;
   readonly #database: Database;
+  readonly #logs: SchedulerLogs;
   readonly #stopping = new AbortController();
   readonly #paying: Promise<void>;
   #server: SchedulerServer | undefined;
@@ -43,6 +46,7 @@ export class SchedulerService implements AsyncDisposable {
   constructor(options: SchedulerServiceOptions) {
     this.#options = options;
     this.#database = new Database(dataPath(options.folder, SCHEDULER_FILE));
+    this.#logs = new SchedulerLogs(dataPath(options.folder, LOGS_FILE));
     this.#paying = this.#keepPaying();
   }
 
@@ -66,18 +70,17 @@ export class SchedulerService implements AsyncDisposable {
     return true;
   }
 
-  /** Answers a request for the list of jobs, or to end one. */
-  answer(request: IncomingMessage, response: ServerResponse, place: URL, standing: Standing): void {
-    const peer = peerOf(standing);
-    const caller = peer?.role === "client" ? peer : undefined;
+  /** Answers a request for logs, for the list of jobs, or to end one. */
+  async answer(request: IncomingMessage, response: ServerResponse, asked: LogRequest): Promise<void> {
+    const { place, standing } = asked;
     if (!this.isOpen || this.#stopping.signal.aborted) refuse(response, 503, CODES.down, "the scheduler is closed");
-    else
-      answerQuery(request, response, {
-        place,
-        caller,
-        table: new TaskTable(this.#database),
-        server: this.#openServer(),
-      });
+    else if (place.pathname !== SCHEDULER_JOBS_PATH) await this.#logs.answer(request, response, asked);
+    else {
+      const peer = peerOf(standing);
+      const caller = peer?.role === "client" ? peer : undefined;
+      const table = new TaskTable(this.#database);
+      answerQuery(request, response, { place, caller, table, server: this.#openServer() });
+    }
   }
 
   usageOf(user: string, period: Period): Usage {
@@ -98,6 +101,7 @@ export class SchedulerService implements AsyncDisposable {
     this.close();
     await this.#paying;
     this.#database[Symbol.dispose]();
+    this.#logs[Symbol.dispose]();
   }
 
   #openServer(): SchedulerServer {

@@ -1,8 +1,9 @@
 import { decodeJobSpec, encodeJobSpec, type Hex, type JobSpec } from "@conun/sdk";
+import { hasEnded } from "@conun/sdk/internal/scheduler";
 import { hexlify } from "ethers";
 import type { Database } from "./database.ts";
 import { rootOf } from "./result-tree.ts";
-import { hasEnded, type JobRow } from "./table.ts";
+import type { JobRow } from "./table.ts";
 
 /** The most that one statement bills: 100 thread-hours, in thread-microseconds. */
 export const STATEMENT_MICROS = 100 * 3_600 * 1e6;

@@ -54,9 +54,6 @@ const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tas
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince FROM jobs`;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
-export const hasEnded = ({ status }: Pick<JobRow, "status">): boolean =>
-  status === "finished" || status === "cancelled";
-
 const columnsOf = ({ status, machines, lost }: TaskState): string[] => [
   status,
   JSON.stringify(machines),

@@ -54,11 +54,14 @@ export {
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
   LOG_MESSAGE,
+  type LoggedJob,
   type LogPage,
   type LogQuery,
   type LogUpload,
   logUploadSchema,
+  SCHEDULER_LOGS_PATH,
   type StoredLogChunk,
+  scheduledLogsOf,
   sendLogs,
   signerOfLogs,
 } from "../logs/http.ts";

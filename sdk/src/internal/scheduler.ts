@@ -3,6 +3,7 @@
 export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
 export {
+  hasEnded,
   type JobQuery,
   type JobStatus,
   type JobSummary,

@@ -11,7 +11,13 @@ export { leasedBatches, leasesOf, mayBeLeased } from "../requester/track/leases.
 export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
-export { countScheduledTasks, type JobSummary, listScheduledJobs, stopScheduledJob } from "../scheduler/job-list.ts";
+export {
+  countScheduledTasks,
+  hasEnded,
+  type JobSummary,
+  listScheduledJobs,
+  stopScheduledJob,
+} from "../scheduler/job-list.ts";
 export { describeObstacle } from "../scheduler/obstacles.ts";
 export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
 export { shortLine, someNames } from "../short-text.ts";

@@ -2,11 +2,12 @@
 
 export { fitProgram } from "../node/files/stage.ts";
 export { isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
+export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
+export { readScheduledLogs } from "../node/scheduler/read-logs.ts";
 export type { ScheduledResult } from "../node/scheduler/result-receiver.ts";
 export { newJobId, requireFittingMachine, ScheduledJob } from "../node/scheduler/scheduled-job.ts";
 export { type TaskTerms, termsOf } from "../node/scheduler/task-terms.ts";
 export { watchScheduledJob } from "../node/scheduler/watch-job.ts";
-export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";
 export { linkFor } from "../requester/streams/lab.ts";
 export type { StreamParts } from "../requester/streams/types.ts";

@@ -17,8 +17,13 @@ const MAX_SERVICES = 4;
 const TIMEOUT_MS = 15_000;
 
 export interface LogUpload {
-  /** A slot of the job that the signer holds or has held. */
-  readonly claim: { readonly chainId: number; readonly market: string; readonly batch: number; readonly slot: number };
+  /** A slot of the job that the signer holds or has held. A scheduler's machines have none. */
+  readonly claim: {
+    readonly chainId: number;
+    readonly market: string;
+    readonly batch: number;
+    readonly slot: number;
+  } | null;
   readonly chunks: readonly LogChunk[];
 }
 
@@ -50,7 +55,7 @@ const chunkFields = {
   data: z.string().check(z.maxLength(MAX_DATA_CHARACTERS), z.regex(/^[A-Za-z0-9+/=]*$/)),
 };
 export const logUploadSchema: z.ZodMiniType<LogUpload> = z.object({
-  claim: z.object({ chainId: count, market: account, batch: count, slot: count.check(z.lte(255)) }),
+  claim: z.nullable(z.object({ chainId: count, market: account, batch: count, slot: count.check(z.lte(255)) })),
   chunks: listOf(z.object(chunkFields)).check(
     z.refine(({ length }) => length <= LOG_MESSAGE.chunks, "too many chunks"),
   ),
@@ -71,9 +76,25 @@ export const signerOfLogs = (jobId: Hex, body: Uint8Array, signature: string): H
 export const logServicesOf = ({ hint }: { readonly hint: string }): string[] =>
   parseManifestUri(hint).providers.filter(isHttpAddress).slice(0, MAX_SERVICES);
 
+/** A job of the market, whose hint names its storage services, or one whose logs a scheduler keeps. */
+export type LoggedJob = { readonly id: Hex } & ({ readonly hint: string } | { readonly logService: string });
+
+export const logPlacesOf = (job: LoggedJob): string[] => ("hint" in job ? logServicesOf(job) : [job.logService]);
+
+/** Below this path a scheduler serves the logs of each user's jobs, as a storage service does. */
+export const SCHEDULER_LOGS_PATH = "/scheduler/logs/";
+
+export const scheduledLogsOf = (
+  validator: string,
+  job: { readonly user: string; readonly name: string },
+): LoggedJob => ({
+  id: job.name as Hex,
+  logService: validator + SCHEDULER_LOGS_PATH + encodeURIComponent(job.user),
+});
+
 /** Resolves as soon as one of the job's services has stored the upload. @throws AggregateError of StorageErrors */
 export async function sendLogs(
-  job: { readonly id: Hex; readonly hint: string },
+  job: LoggedJob,
   upload: LogUpload,
   operator: Signer,
   signal?: AbortSignal,
@@ -87,7 +108,7 @@ export async function sendLogs(
     within(url, TIMEOUT_MS, signal, (limited) =>
       send({ url }, { ...request, signal: limited }, Number.POSITIVE_INFINITY),
     );
-  await Promise.any(logServicesOf(job).map(sendTo));
+  await Promise.any(logPlacesOf(job).map(sendTo));
 }
 
 /** @throws StorageError, with `STORAGE_NOT_FOUND` if the service keeps no logs at all. */

@@ -14,6 +14,9 @@ const TIMEOUT_MS = 10_000;
  */
 export type JobStatus = "open" | "complete" | "closing" | "finished" | "cancelled";
 
+export const hasEnded = ({ status }: { readonly status: JobStatus }): boolean =>
+  status === "finished" || status === "cancelled";
+
 /** What every user of the lab can know about a job. */
 export interface JobSummary {
   /** The job's id. */

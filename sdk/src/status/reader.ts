@@ -11,7 +11,7 @@ import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts
 import type { JobState } from "../protocol/state.ts";
 import { leasesOf } from "../requester/track/leases.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
-import { type JobQuery, type JobSummary, listScheduledJobs } from "../scheduler/job-list.ts";
+import { hasEnded, type JobQuery, type JobSummary, listScheduledJobs } from "../scheduler/job-list.ts";
 import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
@@ -111,7 +111,7 @@ export class StatusReader {
         return this.#describeFamily(root, states, snapshot, signal);
       });
       const scheduled = (await this.#scheduled(snapshot.names, { of: "all", limit: RECENT_POSTINGS }, signal))
-        .filter(({ status }) => status === "finished" || status === "cancelled")
+        .filter(hasEnded)
         .map((job) => queuedJobOf(job, snapshot.names, []));
       if (scheduled.length === 0) return ofMarket;
       return [...ofMarket, ...scheduled].sort((a, b) => b.postedAt - a.postedAt).slice(0, count);

@@ -3,6 +3,7 @@ import { type Job, runJob, type TaskResult } from "@conun/sdk";
 import type { RunEvent } from "@conun/sdk/internal";
 import { isLost, type StoredFolder } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
+import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import { makeFolder, writing } from "../../files.ts";
 import type { Context } from "../../globals.ts";
@@ -30,7 +31,8 @@ export async function checkpointsCommand(
   which: number | string | undefined,
   options: { readonly out?: string },
 ): Promise<void> {
-  await using opened = await openTask(context, id, which);
+  await using reader = await connect(context, { signer: "optional" });
+  await using opened = await openTask(context, reader, id, which);
   const { conun, job, record, index, task: only } = opened;
   const tasks = Number(job.spec.taskCount);
   if (only !== undefined && only >= tasks) throw cliError("USAGE", `The job has only ${count(tasks, "task")}.`);

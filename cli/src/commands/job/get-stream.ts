@@ -8,7 +8,7 @@ import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
 import { tellEnd } from "./scheduled.ts";
 import type { FoundJob } from "./scheduler/find.ts";
-import { awaitEnd, trustText, watched } from "./scheduler/source.ts";
+import { awaitEnd, type Follower, trustText, watched } from "./scheduler/source.ts";
 import { tellResults } from "./stream.ts";
 import { tell, tellResult } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
@@ -48,10 +48,11 @@ export async function streamScheduled(
   const pool = names.directory?.pool?.id;
   await tell(context, { event: "attached", jobId, imports, guarantee: trustText(names), pool, ours });
   let micros = 0;
-  const cause = await awaitEnd(context, watched(job), options, (result) => {
+  const onResult: Follower["onResult"] = (result) => {
     micros += result.micros;
     return tellResult(context, result, ours ? options.saveFiles : undefined);
-  });
+  };
+  const cause = await awaitEnd(context, watched(job), options, { onResult });
   if (cause !== undefined) throw cause;
   await tellEnd(context, micros, true);
 }

@@ -1,7 +1,6 @@
 import pTimeout from "p-timeout";
-import { fetchLogPage, type LogQuery, logServicesOf, type StoredLogChunk } from "../../logs/http.ts";
+import { fetchLogPage, type LoggedJob, type LogQuery, logPlacesOf, type StoredLogChunk } from "../../logs/http.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
-import type { JobView } from "../types/job-view.ts";
 
 /** Pages of one service that are held in memory. */
 const MAX_PAGES = 32;
@@ -22,7 +21,7 @@ export const isNotFound = (error: unknown): boolean =>
 
 /** The chunks of one job from all its storage services, each of which may have missed some. */
 export class LogFeed {
-  readonly #job: Pick<JobView, "id" | "hint">;
+  readonly #job: LoggedJob;
   readonly #query: Omit<LogQuery, "after">;
   readonly #services: readonly Service[];
   readonly #arrived: StoredLogChunk[] = [];
@@ -30,12 +29,12 @@ export class LogFeed {
   #patienceMs: number;
 
   /** @param isBrief As in `LogOptions`. */
-  constructor(job: Pick<JobView, "id" | "hint">, query: Omit<LogQuery, "after">, isBrief = false) {
+  constructor(job: LoggedJob, query: Omit<LogQuery, "after">, isBrief = false) {
     this.#maxPages = isBrief ? 1 : MAX_PAGES;
     this.#patienceMs = isBrief ? PATIENCE_MS.later : PATIENCE_MS.first;
     this.#job = job;
     this.#query = query;
-    this.#services = logServicesOf(job).map((url) => ({ url, cursor: 0, hasMore: false }));
+    this.#services = logPlacesOf(job).map((url) => ({ url, cursor: 0, hasMore: false }));
   }
 
   get hasMore(): boolean {

@@ -1,5 +1,5 @@
 import { lab } from "../../extensions/requester.ts";
-import { decodePiece, type LogCipher, mayHaveWarnings } from "../../logs/chunk.ts";
+import { type LogCipher, mayHaveWarnings } from "../../logs/chunk.ts";
 import type { StoredLogChunk } from "../../logs/http.ts";
 import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -7,8 +7,8 @@ import type { AssignmentState, JobState } from "../../protocol/state.ts";
 import { tasksOf } from "../pools/backup-plan.ts";
 import type { JobView } from "../types/job-view.ts";
 import { LogFeed } from "./feed.ts";
-import { RunText } from "./run-text.ts";
-import type { LogContent, LogEntry, LogOrigin } from "./types.ts";
+import { inReadingOrder, LogRuns } from "./runs.ts";
+import type { LogEntry, LogOrigin } from "./types.ts";
 
 /** Reads for which chunks wait for their claim: the reader's node may be behind the worker's. */
 const CLAIM_READS = 10;
@@ -24,16 +24,7 @@ export interface SourceParts {
   readonly numberRun: (task: number) => number;
 }
 
-interface Run {
-  readonly origin: LogOrigin;
-  /** Undefined once it has ended. */
-  text: RunText | undefined;
-  index: number;
-}
-
 type Waiting = StoredLogChunk & { readonly reads?: number };
-
-const runKey = ({ operator, task, run }: StoredLogChunk): string => `${operator} ${task} ${run}`;
 
 const endKey = (operator: Address, task: number): string => `${operator} ${task}`;
 
@@ -57,7 +48,7 @@ export class LogSource {
   /** Tasks that have exceeded their time limit. */
   readonly timedOut: Set<number> = new Set();
   readonly #finished = new Set<string>();
-  readonly #runs = new Map<string, Run>();
+  readonly #runs = new LogRuns();
   #waiting: Waiting[] = [];
   #mayBeLeased = false;
 
@@ -86,21 +77,16 @@ export class LogSource {
     if (this.parts.tasks?.size !== 0) this.#waiting = this.#waiting.concat(await this.feed.read(signal));
     const state = await this.parts.job.state({ signal });
     this.state = state;
-    const byTask = this.#waiting.splice(0).sort((a, b) => a.task - b.task);
-    for (const chunks of Map.groupBy(byTask, runKey).values()) {
-      for (const { reads = 0, ...chunk } of chunks.sort((a, b) => a.index - b.index)) {
-        const operator = await this.#writerOf(state, chunk);
-        if (operator !== undefined) yield* await this.#take(state, chunk, operator);
-        else if (reads < CLAIM_READS) this.#waiting.push({ ...chunk, reads: reads + 1 });
-      }
+    for (const { reads = 0, ...chunk } of inReadingOrder(this.#waiting.splice(0))) {
+      const operator = await this.#writerOf(state, chunk);
+      if (operator !== undefined) yield* await this.#take(state, chunk, operator);
+      else if (reads < CLAIM_READS) this.#waiting.push({ ...chunk, reads: reads + 1 });
     }
   }
 
   /** Unfinished lines that are due. */
-  *partials(now: number): Generator<LogEntry, void, undefined> {
-    for (const { origin, text } of this.#runs.values()) {
-      for (const content of text?.partial(now) ?? []) yield { ...origin, ...content };
-    }
+  partials(now: number): Generator<LogEntry, void, undefined> {
+    return this.#runs.partials(now);
   }
 
   /** The chunk's operator, if that has ever claimed its task. Leases leave no record, so for those the service's check counts. */
@@ -116,24 +102,12 @@ export class LogSource {
     const { cipher, isBrief, job, numberRun, onlyEnds, purpose } = this.parts;
     const task = this.originalOf(chunk.task);
     if (task === undefined || (isBrief && cipher === undefined && !mayHaveWarnings(chunk))) return [];
-    const run = this.#runs.get(runKey(chunk)) ?? {
-      origin: { task, purpose, jobId: job.id, operator, run: numberRun(task) },
-      text: new RunText(),
-      index: -1,
-    };
-    this.#runs.set(runKey(chunk), run);
-    if (run.text === undefined || chunk.index <= run.index) return [];
-    const piece = await decodePiece(chunk, cipher);
-    if (piece === undefined) return [];
-    run.index = chunk.index;
-    const contents: LogContent[] = run.text.add(piece, performance.now());
-    if (piece.end !== undefined) run.text = undefined;
-    if (piece.end?.seconds !== undefined) this.#finished.add(endKey(operator, chunk.task));
-    if (piece.end?.exceeded === "time") this.timedOut.add(chunk.task);
-    const entryOf = (content: LogContent): LogEntry =>
-      content.kind === "end" && isDiscarded(state, chunk.task, operator)
-        ? { ...run.origin, ...content, isDiscarded: true }
-        : { ...run.origin, ...content };
-    return contents.filter(({ kind }) => kind === "end" || !onlyEnds).map(entryOf);
+    const originOf = (): LogOrigin => ({ task, purpose, jobId: job.id, operator, run: numberRun(task) });
+    const { end, entries = [] } = (await this.#runs.take(chunk, originOf, cipher)) ?? {};
+    if (end?.seconds !== undefined) this.#finished.add(endKey(operator, chunk.task));
+    if (end?.exceeded === "time") this.timedOut.add(chunk.task);
+    const judged = (entry: LogEntry): LogEntry =>
+      entry.kind === "end" && isDiscarded(state, chunk.task, operator) ? { ...entry, isDiscarded: true } : entry;
+    return entries.filter(({ kind }) => kind === "end" || !onlyEnds).map(judged);
   }
 }

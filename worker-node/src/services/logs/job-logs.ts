@@ -8,7 +8,7 @@ const UPLOAD_RUNS = Math.floor(LOG_MESSAGE.chunks / 3);
 /** Beyond `bytes` of waiting text, further runs keep only `keptBytes` of each end. Beyond `runs`, the oldest are dropped. */
 const BACKLOG = { bytes: 2 * 2 ** 20, keptBytes: 512, runs: 20_000 } as const;
 
-/** A batch's claim once it is mined; `lost` if it never will be. */
+/** A batch's claim once it is mined; `lost` if it never will be. Null for a scheduler's task, which needs none. */
 export type ClaimOf = () => LogUpload["claim"] | "lost" | undefined;
 
 /** The logs of one job that wait for their upload. */
@@ -38,7 +38,7 @@ export class JobLogs {
 
   /** Whether the end report of a run with warnings is waiting. */
   get hasWarnings(): boolean {
-    return [...this.#runs.keys()].some(({ hasWarnings }) => hasWarnings);
+    return [...this.#runs.keys()].some(({ warnings }) => warnings !== undefined);
   }
 
   begin(task: number, claimOf: ClaimOf): RunLog {
@@ -87,6 +87,6 @@ export class JobLogs {
         chunks.push(encodePiece(run.task, piece, this.#cipher).then((data) => ({ ...chunk, data })));
       }
     }
-    return last && { claim: last, chunks: await Promise.all(chunks) };
+    return last === undefined ? undefined : { claim: last, chunks: await Promise.all(chunks) };
   }
 }

@@ -40,8 +40,9 @@ export class RunLog {
     return this.bytes > 0 || this.hasEnded || isOverdue;
   }
 
-  get hasWarnings(): boolean {
-    return this.#end?.warnings !== undefined;
+  /** Known once it has ended. */
+  get warnings(): TaskEnd["warnings"] {
+    return this.#end?.warnings;
   }
 
   /** @param skipped Bytes before these that were not read. */

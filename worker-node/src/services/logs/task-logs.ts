@@ -1,11 +1,10 @@
 import { describeError } from "@conun/sdk";
 import type { Executable } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
-import { type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
+import { type LoggedJob, type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
-import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import { type ClaimOf, JobLogs } from "./job-logs.ts";
@@ -21,8 +20,10 @@ const GIVE_UP = { ms: 3_600_000, jobs: 16 } as const;
 /** How long a stopping worker goes on uploading. */
 const STOP_MS = 3_000;
 
+const NO_CLAIM: ClaimOf = () => null;
+
 interface Entry {
-  readonly job: Pick<JobView, "id" | "hint">;
+  readonly job: LoggedJob;
   readonly logs: JobLogs;
   uploading?: Promise<boolean> | undefined;
   failingSince?: number | undefined;
@@ -41,10 +42,16 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
   /** The same tasks of a batch, with their runs logged. */
   attach(tasks: readonly Task[], draft: Draft, { executable, privateJob }: Material): Task[] {
     const claimOf = this.#claimOf(draft);
+    const job = { id: draft.job.id, hint: draft.job.hint };
     return tasks.map((task) => {
-      const begin = (): RunLog => this.#logsOf(draft.job, privateJob).begin(Number(task.index), claimOf);
+      const begin = (): RunLog => this.#logsOf(job, privateJob).begin(Number(task.index), claimOf);
       return { ...task, executable: logging(task.executable ?? executable, begin) };
     });
+  }
+
+  /** The log of one run of a scheduler's task. */
+  beginScheduled(job: LoggedJob, task: number): RunLog {
+    return this.#logsOf(job, undefined).begin(task, NO_CLAIM);
   }
 
   /** Uploads a job's warnings now, because its requester reads them as soon as it has the results. It never rejects. */
@@ -71,7 +78,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
 
   #claimOf(draft: Draft): ClaimOf {
     const { chainId, deployment } = this.parts.client;
-    let claim: LogUpload["claim"] | undefined;
+    let claim: NonNullable<LogUpload["claim"]> | undefined;
     return () => {
       // The mailbox's service takes the logs of a lease at once.
       const slot = draft.held?.slot ?? (draft.lease && 0);
@@ -80,9 +87,11 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     };
   }
 
-  #logsOf({ id, hint }: JobView, cipher: Material["privateJob"]): JobLogs {
-    const entry = this.#entries.get(id) ?? { job: { id, hint }, logs: new JobLogs(cipher), dueAt: 0, storedAt: 0 };
-    this.#entries.set(id, entry);
+  #logsOf(job: LoggedJob, cipher: Material["privateJob"]): JobLogs {
+    // Two users of a scheduler may give their jobs the same name.
+    const key = "hint" in job ? job.id : `${job.logService} ${job.id}`;
+    const entry = this.#entries.get(key) ?? { job, logs: new JobLogs(cipher), dueAt: 0, storedAt: 0 };
+    this.#entries.set(key, entry);
     this.#timer ??= setInterval(() => this.#tick(), UPLOAD_MS).unref();
     return entry.logs;
   }
@@ -135,7 +144,8 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
   }
 }
 
-function logging(executable: Executable, begin: () => RunLog): Executable {
+/** The same program, with each run written to a new log. */
+export function logging(executable: Executable, begin: () => RunLog): Executable {
   const run: Executable["run"] = async (execution) => {
     const log = begin();
     try {

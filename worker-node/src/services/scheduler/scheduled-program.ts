@@ -1,7 +1,7 @@
 import { describeError, type Hex } from "@conun/sdk";
 import { abortable, type Executable, hasCode, steadyNow } from "@conun/sdk/internal";
 import { hasStoredOutput, unstartedResult, uploadOutputs } from "@conun/sdk/internal/node";
-import { WarningScanner } from "@conun/sdk/internal/pools";
+import { scheduledLogsOf } from "@conun/sdk/internal/pools";
 import {
   digestOf,
   keptUntil,
@@ -19,14 +19,18 @@ import { type Task, type Outcome as TaskOutcome, vmLimits } from "../../runtime/
 import { MaterialError } from "../../runtime/library.ts";
 import { needsOf } from "../../strategy/resources.ts";
 import type { LabShared } from "../directory-watch.ts";
+import type { RunLog } from "../logs/run-log.ts";
+import { logging, type TaskLogs } from "../logs/task-logs.ts";
 
 export interface ScheduledProgramParts
   extends Pick<LabShared, "client" | "computer" | "directory" | "library" | "log"> {
   readonly containers: Pick<Containers, "load" | "refusalOfScheduled">;
+  readonly taskLogs: Pick<TaskLogs, "beginScheduled">;
 }
 
 /** The storage service of the validator that runs the scheduler. */
 export interface LabStorage {
+  readonly validator: string;
   readonly url: string;
   readonly storage: Storage;
   readonly payloads: Payloads;
@@ -126,14 +130,14 @@ export class ScheduledProgram implements Disposable {
     executable: Executable,
     signal: AbortSignal,
   ): Promise<Outcome> {
-    const { client, computer } = this.#parts;
+    const { client, computer, taskLogs } = this.#parts;
     const { job, index, seconds } = task;
     const limits = limitsOf(task, terms);
-    let scanner: WarningScanner | undefined;
-    const onLog: Task["onLog"] = (bytes) => {
-      scanner ??= new WarningScanner();
-      scanner.write(bytes);
-    };
+    let log: RunLog | undefined;
+    const logged = logging(executable, () => {
+      log = taskLogs.beginScheduled(scheduledLogsOf(this.#lab.validator, job), index);
+      return log;
+    });
     const storeFiles: Task["storeFiles"] = (paths, options) => {
       const place = { jobId: job.name as Hex, hint: "", storage: this.#lab.storage, until: keptUntil() };
       return uploadOutputs(client, { ...place, requester: terms.requester }, paths, options);
@@ -142,7 +146,7 @@ export class ScheduledProgram implements Disposable {
       // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
       const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
       const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: seconds };
-      const tasks = [{ ...own, executable, input, limits, onLog, storeFiles }];
+      const tasks = [{ ...own, executable: logged, input, limits, storeFiles }];
       const { outcomes } = await computer.run({ tasks, needs: needsOf({ limits }, executable.traits), signal });
       return outcomes[0] as TaskOutcome;
     };
@@ -150,7 +154,7 @@ export class ScheduledProgram implements Disposable {
     const outcome = region === undefined ? failure("The task's input is no longer in storage.") : await compute(region);
     const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
     const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
-      const head = { type: "result", kind, steps: Number(outcome.steps), warnings: scanner?.finish() } as const;
+      const head = { type: "result", kind, steps: Number(outcome.steps), warnings: log?.warnings } as const;
       const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput({ kind, code });
       return { code, micros, isFailure, output: await this.#lab.payloads.encode(head, output, signal) };
     };

@@ -11,7 +11,7 @@ const IDLE_MS = 60_000;
 function storageOf(validator: string): LabStorage {
   const url = `${validator}/storage`;
   const storage = httpStorage({ url, outputs: true });
-  return { url, storage, payloads: new Payloads(storage) };
+  return { validator, url, storage, payloads: new Payloads(storage) };
 }
 
 /** Gives each task to its program. The tasks of one user that have the same description share one, in any job. */

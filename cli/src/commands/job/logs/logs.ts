@@ -1,10 +1,22 @@
 import type { Job, JobId, LogEntry } from "@conun/sdk";
-import { chainTime, leasesOf, type Names, readNames, taskCounts } from "@conun/sdk/internal/status";
+import {
+  chainTime,
+  countScheduledTasks,
+  leasesOf,
+  type Names,
+  type QueuedJob,
+  readNames,
+  taskCounts,
+} from "@conun/sdk/internal/status";
+import { readScheduledLogs } from "@conun/sdk/internal/streams";
+import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Output, toJson } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
-import { openTask } from "../open-task.ts";
+import { meantTask, openTask } from "../open-task.ts";
+import type { JobRecord } from "../record/record.ts";
 import { inputIndex } from "../record/task-numbers.ts";
+import { findScheduled } from "../scheduler/find.ts";
 import { isInStream } from "../track/task-stream.ts";
 import { RunNotes } from "./run-notes.ts";
 import { printStreamLogs } from "./stream-logs.ts";
@@ -17,42 +29,67 @@ export async function logsCommand(
   which: number | string | undefined,
   { follow = false }: { readonly follow?: boolean },
 ): Promise<void> {
-  const { out } = context;
+  await using reader = await connect(context, { signer: "optional" });
+  const scheduled = await findScheduled(context, reader, id);
+  if (scheduled !== undefined) {
+    const { record, index, task } = await meantTask(context, scheduled.id, which);
+    const hasLogs = await printLogs(context, index, scheduled.names, (print, signal) =>
+      printAll(readScheduledLogs(scheduled.validator, scheduled, { task, follow, signal }), record, print),
+    );
+    if (!hasLogs) context.out.note(whyNoLogs(scheduled.id, countScheduledTasks(scheduled)));
+    return;
+  }
+  await using opened = await openTask(context, reader, id, which);
+  const { conun, job, record, index, task } = opened;
+  const names = await readNames(job.client, context.signal);
+  const hasLogs = await printLogs(context, index, names, (print, signal) =>
+    index === undefined && isInStream(job)
+      ? printStreamLogs(conun, job, { follow, print, signal })
+      : printAll(job.logs({ task, follow, retries: record.retries, signal }), record, print),
+  );
+  if (!hasLogs) context.out.note(whyNoLogs(job.id, await countsOf(job, names, context.signal)));
+}
+
+async function printAll(entries: AsyncIterable<LogEntry>, record: JobRecord, print: Printer): Promise<void> {
+  for await (const entry of entries) await print({ ...entry, task: inputIndex(record, entry.task) });
+}
+
+/** @param task The one that was asked for. @returns Whether anything was printed. */
+async function printLogs(
+  { out, signal: given }: Context,
+  task: number | undefined,
+  names: Names,
+  read: (print: Printer, signal: AbortSignal) => Promise<void>,
+): Promise<boolean> {
   const left = new AbortController();
-  const signal = AbortSignal.any([context.signal, left.signal]);
-  await using opened = await openTask(context, id, which);
-  const { conun, job, record, index: task, task: asked } = opened;
-  const write = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
-  let isEmpty = true;
+  const signal = AbortSignal.any([given, left.signal]);
+  const write = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, names);
+  let hasPrinted = false;
   const print: Printer = (entry, streamJob) => {
     signal.throwIfAborted();
-    isEmpty = false;
+    hasPrinted = true;
     return write(entry, streamJob);
   };
   // As in `conun job logs JOB -f | head`.
   process.stdout.once("error", () => left.abort());
   try {
-    if (task === undefined && isInStream(job)) {
-      await printStreamLogs(conun, job, { follow, print, signal });
-    } else {
-      for await (const entry of job.logs({ task: asked, follow, retries: record.retries, signal })) {
-        await print({ ...entry, task: inputIndex(record, entry.task) });
-      }
-    }
+    await read(print, signal);
   } catch (error) {
     if (!left.signal.aborted) throw error;
   } finally {
     left.abort();
   }
-  if (isEmpty) out.note(await whyNoLogs(job, context.signal));
+  return hasPrinted;
 }
 
-async function whyNoLogs(job: Job, signal: AbortSignal): Promise<string> {
+async function countsOf(job: Job, names: Names, signal: AbortSignal): Promise<QueuedJob["tasks"]> {
   const { client } = job;
-  const state = (await readNames(client, signal)).withStop(await job.state({ signal }));
-  const leases = await leasesOf(client, state, signal);
-  const { total, waiting, running } = taskCounts(state, await chainTime(client, signal), leases);
-  const advice = `\`conun job logs ${shortId(job.id)} -f\` waits for logs.`;
+  const state = names.withStop(await job.state({ signal }));
+  return taskCounts(state, await chainTime(client, signal), await leasesOf(client, state, signal));
+}
+
+function whyNoLogs(jobId: JobId, { total, waiting, running }: QueuedJob["tasks"]): string {
+  const advice = `\`conun job logs ${shortId(jobId)} -f\` waits for logs.`;
   if (waiting === total) return `No task has started yet; \`conun status\` says why. ${advice}`;
   if (waiting + running > 0) return `There are no logs yet. ${advice}`;
   return "There are no logs. They are kept for 14 days.";

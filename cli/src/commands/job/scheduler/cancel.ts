@@ -1,5 +1,5 @@
 /** `conun job cancel` for a scheduler's job. */
-import { countScheduledTasks, stopScheduledJob } from "@conun/sdk/internal/status";
+import { countScheduledTasks, hasEnded, stopScheduledJob } from "@conun/sdk/internal/status";
 import type { Context } from "../../../globals.ts";
 import { LAB_WORDS } from "../../../lab/words.ts";
 import { count } from "../../../output/output.ts";
@@ -11,9 +11,8 @@ import type { FoundJob } from "./find.ts";
 export async function cancelScheduled(context: Context, job: FoundJob, now: boolean): Promise<void> {
   const { out, dryRun, signal } = context;
   const { id: jobId, user, status } = job;
-  const hasEnded = status === "finished" || status === "cancelled";
-  const facts = { ok: true, jobId, user, alreadyClosed: hasEnded || status === "closing" };
-  if (hasEnded) return out.result({ ...facts, running: 0 }, "had already ended");
+  const facts = { ok: true, jobId, user, alreadyClosed: hasEnded(job) || status === "closing" };
+  if (hasEnded(job)) return out.result({ ...facts, running: 0 }, "had already ended");
   if (dryRun) return out.result({ ...facts, dryRun }, "would be cancelled\nnothing was sent (--dry-run)");
   const whose = job.isOwn ? "" : ` of ${user}`;
   const effect = now ? "The work of its running tasks is lost." : LAB_WORDS.runsOn;

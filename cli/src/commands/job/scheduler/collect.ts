@@ -39,7 +39,7 @@ export async function writeScheduled(
     written = written.then(() => write(result));
     return written;
   };
-  const ending = awaitEnd(given, job, { ...options, out }, writeInTurn);
+  const ending = awaitEnd(given, job, { ...options, out }, { onStored: () => screen.draw(), onResult: writeInTurn });
   const cause = await ending.finally(() => delivery.recorder?.end("final", trust, costOf));
   screen[Symbol.dispose]();
   if (cause !== undefined && screen.results === 0) throw cause;

@@ -17,10 +17,11 @@ export async function runOne(
   show: (context: Context, result: ScheduledResult) => Promise<void>,
 ): Promise<void> {
   const results: ScheduledResult[] = [];
-  const cause = await awaitEnd(context, job, { timeout }, async (arrived) => {
+  const onResult = async (arrived: ScheduledResult): Promise<void> => {
     await show(context, arrived);
     results.push(arrived);
-  });
+  };
+  const cause = await awaitEnd(context, job, { timeout }, { onResult });
   const [result] = results;
   if (result === undefined) throw cause;
   const { text: _text, stored: _stored, checkpoint: _checkpoint, micros, ...shown } = result;

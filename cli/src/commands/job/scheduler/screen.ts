@@ -18,12 +18,12 @@ export class ArrivalScreen implements Disposable {
   readonly #bar: ProgressBar;
   #failures = 0;
   #part = -1;
+  #isOver = false;
 
   constructor({ out }: Context, tasks: number) {
     this.#out = out;
     this.#tasks = tasks;
     this.#bar = waitingBar(out, () => false);
-    this.#draw();
   }
 
   /** Shows a download in place of the job's progress. */
@@ -33,14 +33,16 @@ export class ArrivalScreen implements Disposable {
     this.results++;
     this.machines.add(result.machine);
     if (outcome(result) !== "ok") this.#noteFailure(result);
-    this.#draw();
+    this.draw();
   }
 
   [Symbol.dispose](): void {
+    this.#isOver = true;
     this.#bar.end();
   }
 
-  #draw(): void {
+  draw(): void {
+    if (this.#isOver) return;
     const share = this.results / this.#tasks;
     const part = Math.floor(share * LOGGED_PARTS);
     const failed = this.#failures === 0 ? "" : `, ${this.#failures} failed`;

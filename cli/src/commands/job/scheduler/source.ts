@@ -9,12 +9,19 @@ import { detached, left } from "../results/collect.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import type { FoundJob } from "./find.ts";
 
+export interface Follower {
+  /** The server has all tasks. */
+  readonly onStored?: () => void;
+  /** Calls may overlap. */
+  readonly onResult: (result: ScheduledResult) => Promise<void>;
+}
+
 export interface ResultSource {
   readonly id: JobId;
   readonly tasks: number;
   readonly names: Names;
-  /** Hands out each result, until the job ends or the context's signal aborts. Calls of `onResult` may overlap. */
-  follow(context: Context, onResult: (result: ScheduledResult) => Promise<void>): Promise<void>;
+  /** Hands out each result, until the job ends or the context's signal aborts. */
+  follow(context: Context, follower: Follower): Promise<void>;
   /** Whether the job goes on after `follow` has rejected. */
   goesOn(): boolean;
 }
@@ -28,7 +35,8 @@ export const trustText = (names: Names): string =>
 export function watched(job: FoundJob): ResultSource {
   const { id, tasks, names, validator } = job;
   let goesOn = true;
-  const follow: ResultSource["follow"] = (context, onResult) => {
+  const follow: ResultSource["follow"] = (context, { onStored, onResult }) => {
+    onStored?.();
     const options = { signal: context.signal, onWarning: warnOnce(context) };
     return watchScheduledJob(job, { validator, options, onResult }).catch((error: unknown) => {
       goesOn = !hasCode(error, "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
@@ -54,13 +62,13 @@ export async function awaitEnd(
   context: Context,
   job: ResultSource,
   { timeout, out }: Waiting,
-  onResult: (result: ScheduledResult) => Promise<void>,
+  follower: Follower,
 ): Promise<unknown> {
   const late = new AbortController();
   const giveUp = (): void => late.abort(failure("TIMED_OUT", `The job has not ended within ${timeout} s.`));
   using _ = timeout === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * timeout, 2 ** 31 - 1));
   const signal = AbortSignal.any([context.signal, late.signal]);
-  const cause = await job.follow({ ...context, signal }, onResult).catch((error: unknown) => error);
+  const cause = await job.follow({ ...context, signal }, follower).catch((error: unknown) => error);
   if (cause !== undefined && job.goesOn())
     throw context.signal.aborted ? detached(job, out, undefined) : left(cause, job, false);
   await forgetJob(job.id);

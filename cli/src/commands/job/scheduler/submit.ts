@@ -15,7 +15,7 @@ import { labFor } from "../scheduled.ts";
 import { checkDestination, type JobOrder } from "../submit/post.ts";
 import { forgetJob, postingStore, type ScheduledPosting, scheduledStore } from "../submit/unfinished.ts";
 import { findScheduled } from "./find.ts";
-import { type ResultSource, watched } from "./source.ts";
+import { type Follower, type ResultSource, watched } from "./source.ts";
 
 export interface Submission extends ResultSource {
   /** In place of `follow`: returns once the server has all tasks. */
@@ -74,7 +74,7 @@ async function unchanged(
 function submission({ conun, names, validator, program }: Lab, order: JobOrder, id: ResultSource["id"]): Submission {
   const { inputs, options } = order;
   let job: ScheduledJob | undefined;
-  const start = (context: Context, onResult: Parameters<ResultSource["follow"]>[1]): ScheduledJob => {
+  const start = (context: Context, { onStored, onResult }: Follower): ScheduledJob => {
     const chosen = estimateOptions({ ...options, seed: order.seed?.value ?? 0n });
     const name = options.name ?? defaultJobName(program, chosen, options.command);
     const own = { name, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal: context.signal };
@@ -82,7 +82,10 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
     job = new ScheduledJob({ ...parts, id, isDetachable: true });
     job.addAll(inputs.read(), inputs.count);
     job.end();
-    const announce = (): void => context.out.note(`job ${shortId(id)}`);
+    const announce = (): void => {
+      context.out.note(`job ${shortId(id)}`);
+      onStored?.();
+    };
     job.stored().then(announce, () => undefined);
     return job;
   };
@@ -93,13 +96,13 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
   return {
     ...{ id, names, tasks: inputs.count },
     goesOn: () => job?.isDetached === true,
-    follow: (context, onResult) =>
-      start(context, onResult).done.catch((error: unknown) => Promise.reject(explain(context, error))),
+    follow: (context, follower) =>
+      start(context, follower).done.catch((error: unknown) => Promise.reject(explain(context, error))),
     async store(context) {
       const leaving = new AbortController();
       const signal = AbortSignal.any([context.signal, leaving.signal]);
       // A result that arrives meanwhile must not count as fetched.
-      const started = start({ ...context, signal }, () => untilAborted(signal));
+      const started = start({ ...context, signal }, { onResult: () => untilAborted(signal) });
       await started.stored().catch(async (error: unknown) => {
         await forgetJob(id);
         throw explain(context, error);

@@ -3,18 +3,25 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LOG_MESSAGE } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
-import { LOG_LIMITS, LogBook } from "../src/log-book.ts";
+import { openExclusiveDatabase } from "../src/node/database.ts";
+import { LOG_LIMITS, LogBook } from "../src/node/log-book.ts";
 
 /** With this text, a chunk counts 1,000 bytes. */
 const DATA = "A".repeat(800);
 const chunk = (task, index, more = {}) => ({ task, run: "0".repeat(16), index, isEnd: false, data: DATA, ...more });
 const many = (length, make) => Array.from({ length }, (_, i) => make(i));
 
-describe("the logs of a storage service", () => {
+describe("a book of logs", () => {
   let now = 0;
   let book: LogBook;
   const open = (limits, folder = null) => {
-    book = new LogBook(folder, { ...LOG_LIMITS, ...limits }, () => now);
+    const openAt = (migrations) =>
+      openExclusiveDatabase(folder === null ? ":memory:" : join(folder, "logs.sqlite"), {
+        migrations,
+        synchronous: "NORMAL",
+        refuse: Error,
+      });
+    book = new LogBook(openAt, { ...LOG_LIMITS, ...limits }, () => now);
   };
   const page = (job, query) => book.page(job, { after: 0, onlyEnds: false, ...query });
   const kept = (job, query) =>

@@ -1,13 +1,6 @@
-import { join } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import {
-  LOG_MESSAGE,
-  type LogChunk,
-  type LogPage,
-  type LogQuery,
-  type StoredLogChunk,
-} from "@conun/sdk/internal/pools";
-import { openDatabase } from "./ledger.ts";
+import type { LogChunk } from "../logs/chunk.ts";
+import { LOG_MESSAGE, type LogPage, type LogQuery, type StoredLogChunk } from "../logs/http.ts";
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -65,7 +58,7 @@ type Row = Omit<StoredLogChunk, "isEnd"> & Readonly<Record<"id" | "isEnd" | "siz
 
 /** Tasks' logs. They have their own database, opened on first use, so that its loss or damage affects nothing else. */
 export class LogBook {
-  readonly #path: string;
+  readonly #open: (migrations: readonly string[]) => DatabaseSync;
   readonly #limits: LogLimits;
   readonly #now: () => number;
   readonly #statements = new Map<string, StatementSync>();
@@ -74,8 +67,8 @@ export class LogBook {
   #isClosed = false;
 
   /** @param now Unix milliseconds. */
-  constructor(dataDir: string | null, limits: LogLimits, now: () => number) {
-    this.#path = dataDir === null ? ":memory:" : join(dataDir, "logs.sqlite");
+  constructor(open: (migrations: readonly string[]) => DatabaseSync, limits: LogLimits, now: () => number) {
+    this.#open = open;
     this.#limits = limits;
     this.#now = now;
   }
@@ -183,8 +176,8 @@ export class LogBook {
   }
 
   #sql(query: string): StatementSync {
-    if (this.#isClosed) throw new Error("The storage service has stopped.");
-    this.#database ??= openDatabase(this.#path, SCHEMA);
+    if (this.#isClosed) throw new Error("The log book is closed.");
+    this.#database ??= this.#open(SCHEMA);
     const statement = this.#statements.get(query) ?? this.#database.prepare(query);
     this.#statements.set(query, statement);
     return statement;
