@@ -34,8 +34,11 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
   before(async () => {
     lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
     const invitation = await lab.invite("desktops --worker --machines 2");
-    const desktop = (name) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "1" } });
-    [ada, bob] = await Promise.all([lab.user("ada"), lab.user("bob"), desktop("pc1"), desktop("pc2")]);
+    const { folder: shared } = lab.computer("shared");
+    writeFileSync(join(shared, "word"), "mounted\n");
+    const desktop = (name, env) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "1", ...env } });
+    const mounts = { CONUN_CONTAINERS_MOUNTS: `shared=${shared}` };
+    [ada, bob] = await Promise.all([lab.user("ada"), lab.user("bob"), desktop("pc1"), desktop("pc2", mounts)]);
     image = await testImage(lab.computer("image").folder, ["sh", "sleep"]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
@@ -51,9 +54,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
       "slept 4\n",
       "arriving\nleaving\n",
     ]);
-    expect(textAt("a-out", "index.csv")).to.match(
-      /\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,trust in pool lab; public\n/,
-    );
+    expect(textAt("a-out", "index.csv")).to.match(/\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,"?trust in pool lab/);
 
     writeInputs("a", { "first.txt": "0 0" });
     const mended = JSON.parse((await ada.run(map("a", "--output", "json"))).out);
@@ -78,7 +79,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
   });
 
   it("shows a task's log while it runs, to its user and the administrator alone", async () => {
-    writeInputs("b", { "early.txt": "0 0", "late.txt": "10 2" });
+    writeInputs("b", { "early.txt": "9 0", "late.txt": "10 2" });
     const { jobId } = JSON.parse((await ada.run(map("b", "--no-wait", "--output", "json"))).out);
     const following = ada.start(`conun job logs ${jobId} late.txt -f`);
     await until("the first line", () => following.out === "arriving\n", { context: () => following.log });
@@ -127,6 +128,17 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     await lab.server.run(`conun job cancel ${await jobOf(endless)} --now --yes`);
     expect(await endless.ended).not.to.equal(0);
     expect(endless.log).to.contain("The job was cancelled");
+  });
+
+  it("runs tasks with a mount on the machine that offers it", async () => {
+    const words = ["conun", "job", "map", "--image", image, "--mount", "shared", "--lines", "-", "--out", "mounted"];
+    const { out } = await ada.run([...words, "--", "sh", "-c", "read word < /mnt/shared/word; echo $word"], {
+      input: "1\n2\n3\n",
+    });
+    expect(out).to.contain("on 1 machine").and.contain("3 of 3");
+    expect(textAt("mounted", "2.out")).to.equal("mounted\n");
+    const [{ jobId }] = (await json(ada, "job list")).jobs;
+    expect(await json(ada, `job describe ${jobId}`)).to.include({ state: "done" });
   });
 
   it("refuses a job that no machine fits, or whose first task the quota does not cover, also without waiting", async () => {

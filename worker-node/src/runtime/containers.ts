@@ -231,9 +231,9 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   refusalOfScheduled({ accounts, program, threads, limits }: ScheduledWork): Refusal | undefined {
     const { config, directory, policy } = this.parts;
     const judge = (decoded: ContainerProgram, machine: ContainerMachine): Refusal | undefined => {
-      const { resources, mounts = [] } = containerTraits(decoded);
-      if (resources.threads !== threads || resources.gpus > 0 || mounts.length > 0)
-        return refuse("resources-lacking", "the scheduler has not reserved the program's threads, GPUs or mounts");
+      const { resources } = containerTraits(decoded);
+      if (resources.threads !== threads || resources.gpus > 0)
+        return refuse("resources-lacking", "the scheduler has not reserved the program's threads or GPUs");
       return (
         judgeLists(accounts, containerProgramId(program), policy) ??
         judgeContainerNeeds({ limits }, decoded, machine, config) ??

@@ -9,11 +9,8 @@ const isSet = (value: unknown): boolean =>
   typeof value === "object" && value !== null ? Object.values(value).some(isSet) : value !== undefined;
 
 /** Whether a scheduler could run a job as its options ask. */
-export function isSchedulable(
-  { isDeterministic, resources, mounts = [] }: ProgramTraits,
-  options: MapOptions,
-): boolean {
-  if (isDeterministic || resources.gpus > 0 || mounts.length > 0 || options.limits?.steps !== undefined) return false;
+export function isSchedulable({ isDeterministic, resources }: ProgramTraits, options: MapOptions): boolean {
+  if (isDeterministic || resources.gpus > 0 || options.limits?.steps !== undefined) return false;
   return Object.entries(options).every(([name, value]) => HONOURED.includes(name as keyof MapOptions) || !isSet(value));
 }
 

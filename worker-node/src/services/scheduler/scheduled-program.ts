@@ -51,7 +51,7 @@ export class ScheduledProgram implements Disposable {
   readonly #lab: LabStorage;
   readonly #description: Uint8Array;
   readonly #disposed = new AbortController();
-  /** The resources that the owner's settings have last allowed for a job's tasks. */
+  /** The resources that the owner's settings have last allowed for a job's tasks, and in which second. */
   readonly #allowed = new WeakMap<MachineJob, string>();
   #described: Promise<Described> | undefined;
   #executable: Promise<Executable> | undefined;
@@ -113,7 +113,8 @@ export class ScheduledProgram implements Disposable {
   #requireAllowed(task: MachineTask, { terms, program }: Described): void {
     const { containers, directory } = this.#parts;
     const { job, threads, memoryMib, seconds } = task;
-    const resources = `${threads} ${memoryMib} ${seconds}`;
+    // A mount can fail, and an owner can change a rule, while a job runs.
+    const resources = `${threads} ${memoryMib} ${seconds} ${Math.floor(steadyNow() / 1000)}`;
     if (this.#allowed.get(job) === resources) return;
     const accounts = directory.current?.users.find(({ name }) => name === job.user)?.accounts ?? [];
     if (!accounts.some((account) => account.toLowerCase() === terms.requester.toLowerCase()))
