@@ -27,8 +27,8 @@
  * The record is read and replaced only under the lock. While there is a writer, no other command can do step 1.
  */
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
-import { access, appendFile, constants, readdir, readFile, rm } from "node:fs/promises";
+import { appendFileSync, existsSync } from "node:fs";
+import { access, constants, readdir, readFile, rm } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { renameWhenFree, writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
@@ -362,7 +362,8 @@ export class ResultsFolder {
 
   /** The line break comes first, so that a line that was cut off does not spoil the next one. */
   #append(change: FolderChange): Promise<void> {
-    return writing(this.#record, appendFile(this.#record, `\n${JSON.stringify(change)}`));
+    // Each result adds a line or two, which cost less than a trip to the thread pool.
+    return writing(this.#record, Promise.try(appendFileSync, this.#record, `\n${JSON.stringify(change)}`));
   }
 
   async #finishMoves(state: FolderState | undefined): Promise<void> {

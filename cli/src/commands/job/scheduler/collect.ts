@@ -1,6 +1,7 @@
 /** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
 import { weiOfThreadMicros } from "@conun/sdk/internal";
 import type { ScheduledResult } from "@conun/sdk/internal/streams";
+import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../../globals.ts";
 import { TRUSTED_MACHINES } from "../../../lab/summary.ts";
 import { LAB_WORDS } from "../../../lab/words.ts";
@@ -8,9 +9,16 @@ import { pairs, type Row } from "../../../output/output.ts";
 import { type Collected, left, type Receiving } from "../results/collect.ts";
 import { Delivery } from "../results/delivery.ts";
 import type { CostOf } from "../results/index-file.ts";
+import { outcome } from "../results/results.ts";
 import { speedText } from "../results/summary.ts";
 import { ArrivalScreen } from "./screen.ts";
 import { awaitEnd, GUARANTEE, type ResultSource, trustText } from "./source.ts";
+
+/** Whether a result touches only its own file, so that others can be written meanwhile. */
+function isPlain(result: ScheduledResult): boolean {
+  const { files, folders } = splitOutput(result.output);
+  return outcome(result) === "ok" && result.stored === undefined && files.size + folders.length === 0;
+}
 
 /** As `writeResults`. */
 export async function writeScheduled(
@@ -36,6 +44,7 @@ export async function writeScheduled(
   };
   let written = Promise.resolve();
   const writeInTurn = (result: ScheduledResult): Promise<void> => {
+    if (isPlain(result)) return write(result);
     written = written.then(() => write(result));
     return written;
   };
