@@ -1,6 +1,8 @@
 // Ordinary jobs in a lab. Arguments: the parts to run.
+import { commandRows, importRows } from "./breadth/commands.ts";
 import { pythonRows } from "./breadth/python.ts";
 import { schedulerRows } from "./breadth/scheduler.ts";
+import { scheduledRows } from "./lab/job-time.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 
@@ -9,6 +11,9 @@ export const run: Bench = (context) =>
     context.args,
     [
       ["scheduler", schedulerRows],
+      ["commands", commandRows],
+      ["imports", importRows],
+      ["hyperqueue", scheduledRows],
       ["python", pythonRows],
     ],
     context,

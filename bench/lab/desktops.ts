@@ -11,6 +11,8 @@ export const CASE = { tasks: 160, seconds: 20, workers: 4, threads: 4 } as const
 export interface StaffedLab {
   readonly lab: Lab;
   readonly workers: readonly Program[];
+  /** A folder with a small image. */
+  readonly image: string;
   /** The command that runs a shell script for each line of its input. */
   mapCommand(script: string, ...options: string[]): string[];
 }
@@ -64,5 +66,5 @@ export async function withDesktops<T>(
     "-c",
     script,
   ];
-  return await work({ lab, workers, mapCommand });
+  return await work({ lab, workers, image, mapCommand });
 }

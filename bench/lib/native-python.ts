@@ -9,6 +9,7 @@ const PACKAGES = [
   `dask[distributed]==${DASK_VERSION}`,
   "hyperqueue==0.27.0",
   "numpy==2.6.0",
+  "pandas==3.1.2",
   // The same fits run on Dask and in the sandbox, whose engine has this version.
   "scikit-learn==1.9.1",
   "tqdm==4.70.2",
@@ -16,7 +17,7 @@ const PACKAGES = [
 
 const execute = promisify(execFile);
 
-/** The path of the machine's `python3` in an environment with Dask, HyperQueue and scikit-learn, which are installed the first time. */
+/** The path of the machine's `python3` in an environment with Dask, HyperQueue, pandas and scikit-learn, which are installed the first time. */
 export async function nativePython(signal: AbortSignal): Promise<string> {
   const venv = join(conunPaths().cache, "bench", "python");
   const [python, installed] = [join(venv, "bin", "python"), join(venv, "installed")];
