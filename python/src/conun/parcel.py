@@ -92,7 +92,7 @@ class Parcel:
 
     def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
-        if self.has_task_files and not self._is_native:
+        if (self._common_files or self._own_files) and not self._is_native:
             raise CannotTravel("conun.File needs native=True. In the sandbox, pass the file's content, or use files=.")
         self.require_same_files()
         needs, size = self._needs, len(self._function)
@@ -153,10 +153,6 @@ class Parcel:
         """The command reads them some time after their calls were made."""
         for file in self._common_files.union(*self._own_files.values()):
             file.require_unchanged()
-
-    @property
-    def has_task_files(self) -> bool:
-        return bool(self._common_files or self._own_files)
 
     def live_calls(self) -> list[Call] | None:
         """The first inputs themselves, if they and the function are as they were sent, and a fork has its own copy."""

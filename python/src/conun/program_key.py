@@ -1,21 +1,27 @@
 """Tells the command that a job has the program of an earlier one, which it then need not build again."""
 
+import dataclasses
 import hashlib
+import os
 from pathlib import Path
 
 from .job_state import JobState
 from .options import JobOptions
-from .parcel import INPUTS, Parcel
+from .parcel import INPUTS
+
+# Only a lab with a scheduler uses the key, so no job should wait long for it.
+MAX_HASHED_BYTES = 4 * 2**20
 
 
-def program_key_flags(options: JobOptions, parcel: Parcel, folder: Path) -> list[str]:
-    """folder: the parcel has been written there. Files that are sent beside it are not covered, and get no key."""
-    if not options.is_native or options.files or parcel.has_task_files:
+def program_key_flags(options: JobOptions, folder: Path) -> list[str]:
+    """folder: a parcel has been written there. The key does not cover the files that are sent beside it."""
+    if not options.is_native:
         return []
-    digest = hashlib.sha256(repr(JobState(options).first).encode())
-    for parent, _, names in sorted(folder.walk()):
-        for path in sorted(parent / name for name in names):
-            if path != folder / INPUTS:
-                with path.open("rb") as file:
-                    digest.update(bytes(path.relative_to(folder)) + hashlib.file_digest(file, "sha256").digest())
+    paths = sorted(Path(parent, name) for parent, _, names in os.walk(folder) for name in names)
+    paths.remove(folder / INPUTS)
+    if sum(path.stat().st_size for path in paths) > MAX_HASHED_BYTES:
+        return []
+    digest = hashlib.sha256(repr(JobState(dataclasses.replace(options, files=())).first).encode())
+    for path in paths:
+        digest.update(bytes(path.relative_to(folder)) + hashlib.sha256(path.read_bytes()).digest())
     return [f"--program-key={digest.hexdigest()}"]

@@ -39,7 +39,7 @@ class Choices:
     # Whether it is safe to fork now, for a repetition of the local trial.
     may_fork: Callable[[], bool] = lambda: True
     # The options that identify the program of a parcel, once that is written into a folder.
-    key_flags: Callable[[Parcel, Path], list[str]] = lambda *_: []
+    key_flags: Callable[[Path], list[str]] = lambda _: []
 
 
 @dataclasses.dataclass(frozen=True)
@@ -160,7 +160,7 @@ class Run:
         is_reviewed = choices.trial_seconds or choices.stops_at
         has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
-        key = choices.key_flags(self._work, folder)
+        key = choices.key_flags(folder)
         return ["map", *written, *key, self._files.flag, *choices.flags, *([review] if is_reviewed else [])]
 
     def append(self, command: Command, inputs: list[bytes]) -> None:

@@ -5,6 +5,8 @@ import type { LoadedProgram } from "@conun/sdk";
 import type { Names } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
+import type { MapInputs } from "./inputs/inputs.ts";
+import { type FileOptions, sendsFiles } from "./inputs/sends-files.ts";
 
 export interface Lab {
   readonly conun: Conun;
@@ -14,9 +16,10 @@ export interface Lab {
   readonly program: LoadedProgram;
 }
 
-export interface KeyedOptions {
+export interface KeyedOptions extends FileOptions {
   /** The reader's digest of all files that the program is built from. */
   readonly programKey?: string | undefined;
+  readonly ownProcess?: true;
 }
 
 interface Kept {
@@ -32,6 +35,8 @@ const KEPT_MS = 600_000;
 const OF_ONE_JOB = ["append", "functionFile", "jsonl", "name", "requirements", "saveFiles", "seed"];
 
 let kept: Kept | undefined;
+/** It runs while no job uses the kept connection. */
+let idleTimer: NodeJS.Timeout | undefined;
 
 const sharedPartOf = (options: KeyedOptions): unknown =>
   Object.entries(options).filter(([name]) => !OF_ONE_JOB.includes(name));
@@ -40,13 +45,24 @@ const sharedPartOf = (options: KeyedOptions): unknown =>
 export const isInLastLab = ({ config }: Context): boolean =>
   kept !== undefined && Date.now() < kept.until && isDeepStrictEqual(kept.config, config);
 
-/** The lab of the last job, if this one has the same program and settings. Otherwise its connection is closed. */
-export async function lastLab(context: Context, options: KeyedOptions): Promise<Lab | undefined> {
-  if (kept === undefined) return undefined;
-  const { lab, shared } = kept;
-  if (isInLastLab(context) && isDeepStrictEqual(shared, sharedPartOf(options))) return lab;
-  kept = undefined;
-  await lab.conun[Symbol.asyncDispose]();
+/** Whether the key stands for the job's program. It covers neither the files that a job sends nor its own process. */
+export const isKeyed = (inputs: Pick<MapInputs, "namesFiles">, options: KeyedOptions): boolean =>
+  options.programKey !== undefined && !options.ownProcess && !sendsFiles(inputs, options);
+
+/**
+ * The lab of the last job, if this one has the same program and settings. Otherwise its connection is closed.
+ * The connection stays open at least until the result is disposed.
+ */
+export async function lastLab(
+  context: Context,
+  inputs: Pick<MapInputs, "namesFiles">,
+  options: KeyedOptions,
+): Promise<(Lab & Disposable) | undefined> {
+  clearTimeout(idleTimer);
+  const last = kept;
+  if (last && isInLastLab(context) && isKeyed(inputs, options) && isDeepStrictEqual(last.shared, sharedPartOf(options)))
+    return { ...last.lab, [Symbol.dispose]: () => closeAt(last.until) };
+  await close();
   return undefined;
 }
 
@@ -54,4 +70,16 @@ export async function lastLab(context: Context, options: KeyedOptions): Promise<
 export function keepLab({ config }: Context, options: KeyedOptions, lab: Lab): void {
   const { publish: _, ...program } = lab.program;
   kept = { lab: { ...lab, program }, config, shared: sharedPartOf(options), until: Date.now() + KEPT_MS };
+  closeAt(kept.until);
+}
+
+function closeAt(time: number): void {
+  // No command runs then that could report a failure.
+  idleTimer = setTimeout(() => close().catch(() => undefined), Math.max(0, time - Date.now())).unref();
+}
+
+async function close(): Promise<void> {
+  const conun = kept?.lab.conun;
+  kept = undefined;
+  await conun?.[Symbol.asyncDispose]();
 }

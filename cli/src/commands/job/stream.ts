@@ -20,7 +20,7 @@ import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
-import { type KeyedOptions, keepLab, lastLab } from "./last-lab.ts";
+import { isKeyed, type KeyedOptions, keepLab, lastLab } from "./last-lab.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
@@ -59,7 +59,7 @@ export async function streamCommand(given: Context, program: string, options: St
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   let isComplete = false;
   await withInputs(context, program, options, async (opened, bar) => {
-    const last = await lastLab(context, options);
+    using last = await lastLab(context, opened, options);
     if (last !== undefined) {
       isComplete = await runScheduled(given, { ...last, inputs: opened, reader }, options);
       return;
@@ -85,8 +85,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const lab = await labFor(context, conun, staged, options);
     if (lab !== undefined) {
       isComplete = await runScheduled(given, { ...lab, inputs, reader }, options);
-      // A job with files must report them again, so it cannot skip the loading.
-      if (!isComplete || options.programKey === undefined || options.ownProcess || options.files !== undefined) return;
+      if (!isComplete || !isKeyed(opened, options)) return;
       owned.move();
       keepLab(context, options, lab);
       return;

@@ -47,6 +47,10 @@ type TextKind = "lines" | "csv" | "jsonl";
 export interface MapInputs {
   readonly read: () => TaskInputs;
   readonly count: number;
+  /** Of all their standard inputs and arguments; only from {@link openInputs}. */
+  readonly bytes?: number;
+  /** Whether any of them names a local file for its task; only from {@link openInputs}. */
+  readonly namesFiles?: boolean;
   /** Tasks to a chunk when they are stored. */
   readonly chunkTasks: number;
   /** Names of the files, where results are to be called like them. */
@@ -84,7 +88,7 @@ export interface OpenInputsOptions extends Pick<UploadOptions, "allowSecret"> {
   readonly onRead?: ((count: number) => void) | undefined;
 }
 
-type Opened = Omit<MapInputs, "count" | "chunkTasks" | "notes" | "inForm"> &
+type Opened = Omit<MapInputs, "count" | "bytes" | "namesFiles" | "chunkTasks" | "notes" | "inForm"> &
   Pick<Reading, "notes"> & {
     /** What messages call an input. */
     readonly nameOf: (task: number) => string;
@@ -127,9 +131,12 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
   const name = Buffer.byteLength(basename(options.program)) + 1;
   const plan = new ChunkPlan();
   let count = 0;
+  let totalBytes = 0;
+  let namesFiles = false;
   for await (const input of opened.read()) {
     const { files, stdinFile } = taskOf(input);
-    if (!options.allowsFiles && (files ?? stdinFile) !== undefined) {
+    namesFiles ||= (files ?? stdinFile) !== undefined;
+    if (!options.allowsFiles && namesFiles) {
       throw cliError(
         "USAGE",
         `${opened.nameOf(count)} has "files" or "stdinFile", which only a container job can read, and no pipeline.`,
@@ -142,13 +149,22 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
     const bytes = sizeOf(input, name);
     if (bytes > MAX_REGION_BYTES) throw tooLarge(opened.nameOf(count), bytes);
     plan.add(bytes);
+    totalBytes += bytes;
     if (++count % TOLD_EVERY !== 0) continue;
     signal?.throwIfAborted();
     onRead?.(count);
   }
   const { nameOf: _, isAllowed: _allowed, inForm: reopen, ...inputs } = opened;
   const inForm = reopen && (async (form: RowForm) => survey(await reopen(form), { ...options, onRead: undefined }));
-  return { ...inputs, inForm, notes: opened.notes(), count, chunkTasks: plan.chunkTasks };
+  return {
+    ...inputs,
+    inForm,
+    notes: opened.notes(),
+    count,
+    bytes: totalBytes,
+    namesFiles,
+    chunkTasks: plan.chunkTasks,
+  };
 }
 
 /** A file that stands in the place of a folder is what its ending says. */
