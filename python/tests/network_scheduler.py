@@ -1,11 +1,15 @@
 """Native jobs in a lab with a scheduler and two machines of one thread."""
 
 import contextlib
+import io
 import os
+import random
 import sys
 import tempfile
 import time
+import traceback
 import unittest
+import warnings
 from pathlib import Path
 
 import conun
@@ -56,6 +60,52 @@ class Scheduled(unittest.TestCase):
             calls = [pool.submit(len, text) for text in ("ab", "ghp_" + os.urandom(18).hex(), "abc")]
             self.assertEqual(calls[1].exception().code, "SECRET_FOUND")
             self.assertEqual([calls[0].result(), calls[2].result()], [2, 3])
+
+    def test_short_calls_share_tasks_and_keep_their_own_outcomes(self):
+        def call(number):
+            if number == 700:
+                print("from", number)
+            if number == 800:
+                Path("own.txt").write_text("800")
+            if number == 900:
+                raise KeyError(number)
+            if number == 1000:
+                os.abort()
+            if number == 1100:
+                time.sleep(3600)
+            frames = [frame.f_globals.get("__name__") for frame, _ in traceback.walk_stack(None)]
+            return number, os.listdir(), "conun.remote.bundle" in frames
+
+        with conun.Executor(**NATIVE) as pool, contextlib.redirect_stdout(io.StringIO()) as printed:
+            calls = {number: pool.submit(call, number) for number in range(1500)}
+            self.assertIsInstance(calls.pop(900).exception(), KeyError)
+            self.assertIn("abort", str(calls.pop(1000).exception()))
+            sleeping = calls.pop(1100)
+            results = [one.result(120) for one in calls.values()]
+            self.assertTrue(sleeping.cancel())
+        self.assertEqual([one[:2] for one in results], [(one, ["own.txt"] if one == 800 else []) for one in calls])
+        self.assertGreater(sum(is_bundled for *_, is_bundled in results), 100)
+        self.assertEqual((printed.getvalue(), Path("own.txt").read_text()), ("from 700\n", "800"))
+
+    def test_random_numbers_do_not_depend_on_how_calls_share_tasks(self):
+        def draw(_):
+            return random.random(), os.environ["CONUN_SEED"]
+
+        def drawn():
+            with conun.Executor(**NATIVE, seed=7) as pool, warnings.catch_warnings(action="ignore"):
+                return list(pool.map(draw, range(1000)))
+
+        first = drawn()
+        self.assertEqual(drawn(), first)
+        self.assertEqual([len(set(column)) for column in zip(*first, strict=True)], [1000, 1000])
+
+    def test_a_map_with_a_file_does_not_take_the_program_of_the_last_one(self):
+        def read(value):
+            return Path(value).read_text() if isinstance(value, os.PathLike) else value
+
+        Path("in.txt").write_text("abc")
+        for value, expected in ("a", "a"), (conun.File("in.txt"), "abc"), ("b", "b"):
+            self.assertEqual(mapped(read, [value]), [expected])
 
     def test_values_of_any_size_arrive(self):
         inputs = [os.urandom(size) for size in (10, 65_000, 66_000, 12 * 2**20)]

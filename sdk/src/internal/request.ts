@@ -4,7 +4,7 @@ import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts"
 export { sameName } from "../requester/children/same.ts";
 export { ChallengeLimit } from "../requester/loop/challenge-limit.ts";
 export { toTask } from "../requester/plan/inputs.ts";
-export { drawSeed, seedOfKey } from "../requester/plan/job-seed.ts";
+export { chooseSeed, drawSeed, seedOfKey } from "../requester/plan/job-seed.ts";
 export {
   Posting,
   type PostingHooks,
@@ -27,6 +27,7 @@ export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, COMPUTE, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
 export { commandName, defaultJobName } from "../requester/submit/job-name.ts";
 export { checksFor, isLocalConfidence, requireConfidence } from "../requester/verify/confidence.ts";
+export { deriveSeed } from "../storage/publish/seeds.ts";
 
 /** Loaded on demand, because it needs the planner. */
 export const getTypicalBatch: typeof get = async (...asked) =>

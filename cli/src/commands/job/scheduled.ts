@@ -9,6 +9,8 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { type AppendOptions, isForOneJob } from "./append.ts";
 import { readRequests, tellFailure } from "./append-requests.ts";
+import { Bundler, type Deliver } from "./bundles/bundler.ts";
+import { type BundleOptions, callsToBundle } from "./bundles/eligibility.ts";
 import type { MapInputs } from "./inputs/inputs.ts";
 import type { Lab } from "./last-lab.ts";
 import { estimateOptions } from "./options.ts";
@@ -18,10 +20,10 @@ import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
 import type { Reader } from "./stream-reader.ts";
 
-type Options = AppendOptions & SaveOptions;
+type Options = AppendOptions & BundleOptions & SaveOptions;
 
 interface Scheduling extends Lab {
-  readonly inputs: Pick<MapInputs, "count" | "read">;
+  readonly inputs: MapInputs;
   readonly reader: Reader;
 }
 
@@ -46,7 +48,9 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const invalid = new AbortController();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone, invalid.signal]) };
   const { allowSecret, append, saveFiles } = options;
-  const job = new ScheduledJob({
+  const calls = await callsToBundle(inputs, program.name, options);
+  const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
+  const job: ScheduledJob = new ScheduledJob({
     ...{ validator, program, client: conun.client },
     options: {
       name: defaultJobName(program, {}),
@@ -55,18 +59,26 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
       onWarning: warnOnce(context),
       signal: context.signal,
     },
-    onResult: (result) => tellResult(context, result, saveFiles),
+    onResult: (result) => bundler?.receive(result) ?? deliver(result),
   });
+  using bundler = calls && new Bundler(job, estimateOptions(options), deliver);
   const pool = names.directory?.pool?.id ?? 0;
   const appends = append !== undefined || undefined;
   const posted = { event: "posted", jobId: job.id, guarantee: trustText(names), pool, trusted: true, appends };
   try {
     // The reader needs this event before the first result.
     await tell(context, posted);
-    job.addAll(inputs.read(), inputs.count);
+    if (calls === undefined) job.addAll(inputs.read(), inputs.count);
+    const tasks = bundler ?? job;
+    for (const call of calls ?? []) tasks.add(call);
     if (appends) {
-      const refuse = (error: unknown): void => tellFailure(context, job.skip(), error);
-      const target = { add: job.add.bind(job), withdraw: job.withdraw.bind(job), end: job.end.bind(job), refuse };
+      const refuse = (error: unknown): void => tellFailure(context, tasks.skip(), error);
+      const target = {
+        add: tasks.add.bind(tasks),
+        withdraw: tasks.withdraw.bind(tasks),
+        end: tasks.end.bind(tasks),
+        refuse,
+      };
       readRequests({ reader, target, name: program.name, invalid }, options);
     } else job.end();
     await job.done;

@@ -10,7 +10,7 @@ import { toJson } from "../../output/output.ts";
 import type { ProgressBar } from "../../output/progress.ts";
 import { outcome } from "./results/results.ts";
 import { writtenFiles } from "./stream-files.ts";
-import { LOST_OUTPUT, outputFields } from "./stream-output.ts";
+import { base64Of, LOST_OUTPUT, outputFields } from "./stream-output.ts";
 
 export function resultFields(
   index: number,
@@ -28,9 +28,20 @@ export const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>)
 export const usageFields = (context: Context, spent: bigint): { readonly threadHours?: number } =>
   wordsFor(context).isLab ? { threadHours: threadHoursOf(spent) } : {};
 
-/** @param saveIn The folder below which its files are saved. */
-export async function tellResult(context: Context, result: StreamResult, saveIn: string | undefined): Promise<void> {
-  const output = await outputFields(result, (event) => tell(context, event), context.signal);
+/**
+ * @param saveIn The folder below which its files are saved.
+ * @param stdout Takes the place of the result's standard output.
+ */
+export async function tellResult(
+  context: Context,
+  result: StreamResult,
+  saveIn: string | undefined,
+  stdout?: Uint8Array,
+): Promise<void> {
+  const output =
+    stdout === undefined
+      ? await outputFields(result, (event) => tell(context, event), context.signal)
+      : { stdoutBase64: base64Of(stdout) };
   const written = await writtenFiles(context, result, saveIn).then(
     (files) => ({ files }),
     (error: unknown) => (isLost(error) ? LOST_OUTPUT : Promise.reject(error)),

@@ -6,9 +6,9 @@ import importlib
 import os
 import sys
 from collections.abc import Callable, Iterator
-from typing import Any
+from typing import IO, Any
 
-from . import task
+from . import bundle, task
 from .capturing import messages, show_all_live
 from .descriptors import Descriptors, create_files, flush
 from .journal import Journal
@@ -65,13 +65,22 @@ def main(script: str) -> None:
     if notice := os.environ.get("CONUN_NOT_REUSED"):
         messages.add("notice", notice)
     try:
-        with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout), Journal():
-            task.main(script, Descriptors)
+        if bundle.is_given():
+            with open(reserve_stdout(), "wb", closefd=False) as output:
+                bundle.run(functools.partial(run_call, script), output)
+        else:
+            with open(reserve_stdout(), "w", closefd=False) as stdout:
+                run_call(script, stdout)
     except SystemExit as ending:
         # Python's exit takes longer than a short task, and is needed only to complete its files and end its pools.
-        if not ending.code and os.getppid() == _setup_process and not has_files() and not has_children():
+        if not ending.code and os.getppid() == _setup_process and not has_files() and not bundle.has_children():
             os._exit(0)
         raise
+
+
+def run_call(script: str, stdout: IO[str]) -> None:
+    with contextlib.redirect_stdout(stdout), Journal():
+        task.main(script, Descriptors)
 
 
 def definitions_in_child(script: str) -> Callable[[str], Any]:
@@ -96,11 +105,3 @@ def has_files() -> bool:
         return True
     opened = (os.path.realpath(f"/proc/self/fd/{number}") for number in (os.listdir("/proc/self/fd") if names else ()))
     return any(path.startswith("/out/") for path in opened)
-
-
-def has_children() -> bool:
-    try:
-        os.waitpid(-1, os.WNOHANG)
-    except ChildProcessError:
-        return False
-    return True

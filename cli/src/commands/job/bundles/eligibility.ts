@@ -1,0 +1,28 @@
+/** Decides whether the calls of a scheduled job may share tasks. */
+
+import { toTask } from "@conun/sdk/internal/request";
+import type { TaskInput } from "@conun/vm";
+import type { AppendOptions } from "../append.ts";
+import type { MapInputs } from "../inputs/inputs.ts";
+import { type FileOptions, sendsFiles } from "../inputs/sends-files.ts";
+
+export type BundleOptions = FileOptions &
+  Pick<AppendOptions, "append" | "ownProcess"> & { readonly functionFile?: string | undefined };
+
+/** Calls wait in memory, whereas the inputs of other jobs are read as the server stores them. */
+const MAX_HELD_BYTES = 128 * 2 ** 20;
+
+/** The job's first calls. Undefined unless it is a Python executor's, whose calls share their processes anyway. */
+export async function callsToBundle(
+  inputs: MapInputs,
+  program: string,
+  options: BundleOptions,
+): Promise<TaskInput[] | undefined> {
+  const isExecutor = options.append !== undefined && options.functionFile !== undefined;
+  const isSmall = inputs.bytes !== undefined && inputs.bytes <= MAX_HELD_BYTES;
+  if (!isExecutor || !options.ownProcess || !isSmall || sendsFiles(inputs, options)) return undefined;
+  return Array.fromAsync(inputs.read(), (input) => {
+    const task = toTask(input, program);
+    return typeof task === "function" ? task() : task;
+  });
+}
