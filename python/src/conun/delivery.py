@@ -29,6 +29,10 @@ class Delivery:
             self._unfinished.add(future)
         future.add_done_callback(self._forget)
 
+    @property
+    def unfinished_count(self) -> int:
+        return len(self._unfinished)
+
     def _forget(self, future: Any) -> None:
         with self._lock:
             self._unfinished.discard(future)

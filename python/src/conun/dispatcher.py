@@ -32,6 +32,8 @@ SLOW = (
 # Each may need a gigabyte. With a budget there is one, because a command gets all that is left.
 MAX_COMMANDS = 4
 STREAM_ID_BYTES = 10
+# With more unfinished calls than this, the router may pause.
+BURST_CALLS, BURST_PAUSE_SECONDS = 32, 0.01
 
 
 class Dispatcher:
@@ -63,6 +65,8 @@ class Dispatcher:
         self._running: list[CallJob] = []
         self._jobs: list[str] = []
         self._slow_seconds = 0.0
+        # How many calls had no result after the router's last turn.
+        self._unfinished = 0
         self._is_closed = False
 
     @property
@@ -157,6 +161,13 @@ class Dispatcher:
     def _route(self) -> None:
         while self._wait_for_work():
             self._route_once()
+            self._pause_in_burst()
+
+    def _pause_in_burst(self) -> None:
+        """A turn of the router costs as much as several submits, so it waits for more while calls pile up."""
+        before, self._unfinished = self._unfinished, self._shared.delivery.unfinished_count
+        if self._unfinished > max(before, BURST_CALLS):
+            time.sleep(BURST_PAUSE_SECONDS)
 
     def _wait_for_work(self) -> bool:
         """With False the router has ended."""
