@@ -12,6 +12,7 @@ from pathlib import Path
 from .errors import CannotTravel
 
 IMPORTERS = "import_module", "__import__"
+STANDARD_LIBRARY = Path(os.__file__).resolve().parent
 
 
 @dataclasses.dataclass(frozen=True)
@@ -55,8 +56,9 @@ def is_hidden(path: Path) -> bool:
 
 
 def is_library(folder: Path) -> bool:
-    is_installed = bool({"site-packages", "dist-packages"} & set(folder.parts)) or any(folder.glob("*.dist-info"))
-    return is_installed or folder.is_relative_to(Path(os.__file__).resolve().parent)
+    """Listing the folder takes longest, and so comes last."""
+    is_installed = not {"site-packages", "dist-packages"}.isdisjoint(folder.parts)
+    return is_installed or folder.is_relative_to(STANDARD_LIBRARY) or any(folder.glob("*.dist-info"))
 
 
 def is_module(path: Path) -> bool:
