@@ -45,6 +45,14 @@ class Scheduled(unittest.TestCase):
             self.assertIsInstance(pool.submit(divmod, 1, 0).exception(), ZeroDivisionError)
         self.assertEqual(len(pool.jobs), 1)
 
+    def test_a_detached_map_is_attached_to_later_or_cancelled(self):
+        job = conun.map(lambda number: time.sleep(1) or -number, [1, 2, 3], **NATIVE).detach()
+        for _ in range(2):
+            self.assertEqual(list(conun.attach(job[:12], progress=False)), [-1, -2, -3])
+        endless = conun.map(time.sleep, [3600], **NATIVE).detach()
+        conun.attach(endless, progress=False).cancel(now=True)
+        self.assertRaisesRegex(conun.ConunError, "cancelled", list, conun.attach(endless, progress=False))
+
     def test_cancelled_calls_free_their_machines(self):
         with conun.Executor(**NATIVE) as pool:
             pool.submit(abs, 1).result()

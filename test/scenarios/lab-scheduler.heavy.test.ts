@@ -46,7 +46,7 @@ describeWithEngines("a lab with a scheduler", function () {
 
   it("runs maps and executors without a claim by any machine", async () => {
     const { log } = await succeeded(python("-m", "unittest", "discover", at("python/tests"), "network_scheduler.py"));
-    expect(log).to.contain("Ran 10 tests");
+    expect(log).to.contain("Ran 11 tests");
     for (const worker of workers)
       expect(worker.log)
         .to.contain("scheduler")

@@ -159,7 +159,9 @@ def attach(
     check_allow_pickle(allow_pickle)
     chosen = JobOptions.of(network=network, options=options)
     state = ask("describe", job, *chosen.network_flags)
-    posted = Posted(state["jobId"], int(state["spec"]["taskCount"]))
+    # A job of a lab's scheduler has no specification on the market.
+    tasks = state["spec"]["taskCount"] if "spec" in state else state["tasks"]["total"]
+    posted = Posted(state["jobId"], int(tasks))
     display = Display(progress, chosen.flags)
     choices = Choices(
         [*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, display, allow_pickle=allow_pickle

@@ -14,6 +14,8 @@ export interface Lab {
   /** The one with the scheduler. */
   readonly validator: string;
   readonly program: LoadedProgram;
+  /** The files that its script imports from the user's folder. */
+  readonly imports?: readonly string[];
 }
 
 export interface KeyedOptions extends FileOptions {

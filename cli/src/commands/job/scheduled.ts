@@ -1,5 +1,6 @@
 /** `conun job map --stream` in a lab with a scheduler: docs/design/scheduler.md. */
 
+import { addAbortListener } from "node:events";
 import type { LoadedProgram } from "@conun/sdk";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
@@ -15,6 +16,8 @@ import type { MapInputs } from "./inputs/inputs.ts";
 import type { Lab } from "./last-lab.ts";
 import { estimateOptions } from "./options.ts";
 import { warnOnce } from "./plan/warnings.ts";
+import { updateRecord } from "./record/record.ts";
+import { detached, left } from "./results/collect.ts";
 import { trustText } from "./scheduler/source.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
@@ -44,33 +47,35 @@ export async function labFor(
 
 /** Runs the inputs and all appended tasks as one job. @returns False if the reader has cancelled it. */
 export async function runScheduled(given: Context, parts: Scheduling, options: Options): Promise<boolean> {
-  const { conun, names, validator, program, inputs, reader } = parts;
+  const { conun, names, validator, program, imports = [], inputs, reader } = parts;
   const invalid = new AbortController();
-  const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone, invalid.signal]) };
+  const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
+  const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
   const { allowSecret, append, saveFiles } = options;
+  const appends = append !== undefined || undefined;
   const calls = await callsToBundle(inputs, program.name, options);
+  const announced = Promise.withResolvers<void>();
   const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
+  const chosen = { name: defaultJobName(program, {}), ...estimateOptions(options), allowSecret };
   const job: ScheduledJob = new ScheduledJob({
-    ...{ validator, program, client: conun.client },
-    options: {
-      name: defaultJobName(program, {}),
-      ...estimateOptions(options),
-      allowSecret,
-      onWarning: warnOnce(context),
-      signal: context.signal,
-    },
-    onResult: (result) => bundler?.receive(result) ?? deliver(result),
+    ...{ validator, program, client: conun.client, isDetachable: !appends },
+    options: { ...chosen, onWarning: warnOnce(context), signal: given.signal },
+    // The reader needs the job's id before the first result.
+    onResult: (result) => announced.promise.then(() => bundler?.receive(result) ?? deliver(result)),
   });
+  using _ = addAbortListener(unwanted, () => job.cancel(unwanted.reason));
   using bundler = calls && new Bundler(job, estimateOptions(options), deliver);
   const pool = names.directory?.pool?.id ?? 0;
-  const appends = append !== undefined || undefined;
   const posted = { event: "posted", jobId: job.id, guarantee: trustText(names), pool, trusted: true, appends };
   try {
-    // The reader needs this event before the first result.
-    await tell(context, posted);
     if (calls === undefined) job.addAll(inputs.read(), inputs.count);
     const tasks = bundler ?? job;
     for (const call of calls ?? []) tasks.add(call);
+    if (!appends) job.end();
+    // The reader may detach from a map as soon as it has the id.
+    await Promise.all([appends || job.stored(), imports.length > 0 && updateRecord(job.id, { imports })])
+      .then(() => tell(context, posted))
+      .finally(announced.resolve);
     if (appends) {
       const refuse = (error: unknown): void => tellFailure(context, tasks.skip(), error);
       const target = {
@@ -80,9 +85,12 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
         refuse,
       };
       readRequests({ reader, target, name: program.name, invalid }, options);
-    } else job.end();
+    }
     await job.done;
   } catch (error) {
+    if (job.isDetached) throw given.signal.aborted ? detached(job, undefined, undefined) : left(error, job, false);
+    job.cancel(error);
+    await job.done.catch(() => undefined);
     if (!reader.gone.aborted) throw error;
   }
   const isComplete = !reader.gone.aborted;

@@ -84,10 +84,10 @@ export async function streamCommand(given: Context, program: string, options: St
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
     const lab = await labFor(context, conun, staged, options);
     if (lab !== undefined) {
-      isComplete = await runScheduled(given, { ...lab, inputs, reader }, options);
+      isComplete = await runScheduled(given, { ...lab, imports, inputs, reader }, options);
       if (!isComplete || !isKeyed(opened, options)) return;
       owned.move();
-      keepLab(context, options, lab);
+      keepLab(context, options, { ...lab, imports });
       return;
     }
     const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
+import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
@@ -28,7 +29,7 @@ import { termsOf, type Work } from "./task-terms.ts";
 export interface ScheduledJobParts extends ResultReceiverParts {
   readonly client: Client;
   readonly program: LoadedProgram;
-  /** The signal cancels the job. */
+  /** The signal cancels the job, or detaches this client from it. */
   readonly options: MapOptions;
   /** From {@link newJobId}. If the server has an open job of this id, the same tasks must be added again. */
   readonly id?: JobId;
@@ -94,9 +95,10 @@ export class ScheduledJob {
     this.done.catch(() => undefined);
   }
 
-  /** Resolves when the server has all tasks, and knows that no more come. Otherwise rejects as {@link done}. */
+  /** Resolves when the server has all tasks, and knows that no more come. Rejects if the job is cancelled first. */
   stored(): Promise<void> {
-    return Promise.race([this.#sealed.promise, this.done]);
+    const { signal } = this.#cancelled;
+    return abortable(this.#sealed.promise, signal);
   }
 
   /** Adds this many tasks, which may have files. They are read as the server stores them. */
@@ -157,6 +159,16 @@ export class ScheduledJob {
     this.#inTurn((session) => session.end());
   }
 
+  /** Stops the job's tasks. {@link done} then rejects with the reason. */
+  cancel(reason: unknown): void {
+    if (this.#cancelled.signal.aborted) return;
+    this.#cancelled.abort(reason);
+    this.#onAccepted();
+    this.#session?.cancel();
+    if (this.#session === undefined) this.#ended.resolve();
+    else setTimeout(this.#ended.resolve, CANCELLING_MS).unref();
+  }
+
   #describe(work: Work): Promise<Uint8Array> {
     const { outputBytes, storesFiles } = termsOf(work);
     const head = { type: "job", requester: signing(this.#parts.client).address, outputBytes, storesFiles } as const;
@@ -178,7 +190,7 @@ export class ScheduledJob {
       onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),
       onEnd: (outcome) => {
         const error = failureOf(outcome);
-        if (error !== undefined) this.#cancel(error);
+        if (error !== undefined) this.cancel(error);
         this.#ended.resolve();
       },
     });
@@ -214,20 +226,11 @@ export class ScheduledJob {
     if (this.isDetached) {
       this.#cancelled.abort(reason);
       this.#ended.resolve();
-    } else this.#cancel(reason);
-  }
-
-  #cancel(reason: unknown): void {
-    if (this.#cancelled.signal.aborted) return;
-    this.#cancelled.abort(reason);
-    this.#onAccepted();
-    this.#session?.cancel();
-    if (this.#session === undefined) this.#ended.resolve();
-    else setTimeout(this.#ended.resolve, CANCELLING_MS).unref();
+    } else this.cancel(reason);
   }
 
   #orCancel(work: Promise<unknown>): Promise<unknown> {
-    return work.catch((error: unknown) => this.#cancel(error));
+    return work.catch((error: unknown) => this.cancel(error));
   }
 
   #inTurn(send: (session: JobSession) => unknown): void {

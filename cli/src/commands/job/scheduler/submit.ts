@@ -104,7 +104,7 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
       // A result that arrives meanwhile must not count as fetched.
       const started = start({ ...context, signal }, { onResult: () => untilAborted(signal) });
       await started.stored().catch(async (error: unknown) => {
-        await forgetJob(id);
+        await Promise.allSettled([started.done, forgetJob(id)]);
         throw explain(context, error);
       });
       leaving.abort();
