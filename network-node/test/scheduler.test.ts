@@ -232,7 +232,7 @@ describe("a lab's scheduler", () => {
         lab.run(20 * 3_600_000, 3_600_000);
         return lab.database.get("SELECT status FROM jobs").status;
       });
-      expect(statuses).to.deep.equal(["open", "finished"]);
+      expect(statuses).to.deep.equal(["open", "cancelled"]);
     });
 
     it("tells a client that a restored server has lost its job", () => {
@@ -287,6 +287,20 @@ describe("a lab's scheduler", () => {
       const readers = jobs.map((job) => lab.addReader(job));
       lab.run(1_000);
       expect(readers.map(({ results }) => results.length)).to.deep.equal([0, 2, 2]);
+    });
+
+    it("gives the later results of a job whose first ones it has deleted, and says how many are missing", () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(2, 1).submit(1, 10_000).finish();
+      lab.runUntil(() => job.results.length === 2);
+      lab.run(300);
+      job.isOffline = true;
+      lab.run(20_000, 1_000);
+      lab.run(15 * DAY_MS, DAY_MS);
+      const reader = lab.addReader(job);
+      lab.runUntil(() => reader.outcome);
+      expect(reader.results.map(({ index }) => index)).to.deep.equal([2]);
+      expect(reader.outcome.refusal).to.include("no longer keeps 2 of");
     });
 
     it("lets the running tasks of a stopped job finish, also through a restart, unless it is stopped now", () => {

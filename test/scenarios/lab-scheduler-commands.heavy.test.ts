@@ -1,4 +1,5 @@
 // The job commands through the scheduler of a real validator, with real workers and containers.
+import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -139,6 +140,26 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(textAt("mounted", "2.out")).to.equal("mounted\n");
     const [{ jobId }] = (await json(ada, "job list")).jobs;
     expect(await json(ada, `job describe ${jobId}`)).to.include({ state: "done" });
+  });
+
+  it("fetches what a failed task has left in its checkpoint folder", async () => {
+    const words = ["conun", "job", "map", "--image", image, "--lines", "-", "--out", "unsaved"];
+    const log = await ada.refused([...words, "--", "sh", "-c", "echo half > /checkpoint/state; exit 1"], {
+      input: "1\n",
+    });
+    await ada.run(`conun job checkpoints ${await jobOf({ log })} --out saved`);
+    expect(textAt("saved", "0.out", "state")).to.equal("half\n");
+  });
+
+  it("keeps a folder's results when the server has deleted its copies", async () => {
+    writeInputs("kept", { "one.txt": "0 0" });
+    const { jobId } = JSON.parse((await ada.run(map("kept", "--output", "json"))).out);
+    await lab.server.run("conun network quota ada --storage-quota 1B");
+    const isDeleted = async () => (await ada.start(`conun job get ${jobId} --out ${randomUUID()}`).ended) !== 0;
+    await until("the server deletes the outputs", isDeleted);
+    await lab.server.run("conun network quota ada --storage-quota 5GB");
+    expect(await json(ada, `job get ${jobId} --out kept-out`)).to.include({ ok: true, written: 1 });
+    expect(JSON.parse((await ada.run(map("kept", "--output", "json"))).out)).to.include({ posted: false, reused: 1 });
   });
 
   it("refuses a job that no machine fits, or whose first task the quota does not cover, also without waiting", async () => {

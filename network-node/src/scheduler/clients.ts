@@ -1,6 +1,6 @@
 // What the scheduler does with its clients' messages, and what it tells them.
 import { type ClientMessage, hasEnded, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
-import { cancel, finishClosing } from "./cancellation.ts";
+import { cancel, close, finishClosing } from "./cancellation.ts";
 import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
 import { noteFetched } from "./kept-outputs.ts";
 import { type Blockage, blockageOf } from "./placement.ts";
@@ -12,7 +12,7 @@ type Refusal = readonly [code: RefusalCode, message: string] | undefined;
 
 /** A client has at most this many unconfirmed results on their way. */
 const WINDOW = 1024;
-/** An open job takes no more tasks after this time without a client. Its tasks still finish. */
+/** An open job that has had no client for this long may lack tasks. It is cancelled once those that it has are done. */
 const ABANDONED_AFTER_MS = 24 * 3_600_000;
 const LOST: Refusal = [
   "JOB_UNKNOWN",
@@ -55,7 +55,7 @@ export class Clients {
       if (account.quota.isRevoked) cancel(cluster, job);
       finishClosing(cluster, job);
       const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
-      if (row.status === "open" && isAbandoned) cluster.setStatus(job, "complete");
+      if (row.status === "open" && isAbandoned && job.next === undefined) close(cluster, job);
       for (const [peer, watcher] of watchers) this.#tellBlockage(peer, watcher, job, blockageOf(cluster, job));
     }
   }
@@ -77,7 +77,7 @@ export class Clients {
       cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
     }
     if (!hasEnded(row) || watcher.confirmed < row.results) return;
-    cluster.send(peer, { type: "ended", job: row.name, isCancelled: row.status === "cancelled" });
+    cluster.send(peer, { type: "ended", job: row.name, isCancelled: row.status === "cancelled", results: row.results });
     this.#detach(peer, row.name);
   }
 
@@ -136,10 +136,9 @@ export class Clients {
     const job = this.#cluster.load(stored);
     const { row } = job;
     if (accepted > row.tasks || fetched > row.results) return LOST;
-    if (fetched < row.freed)
-      return ["JOB_UNKNOWN", "The job's results were fetched earlier, and the server no longer keeps them."];
+    const first = Math.max(fetched, row.freed);
     this.#detach(peer, row.name);
-    job.watchers.set(peer, { accepted, isSealed: false, results: fetched, confirmed: fetched, obstacle: null });
+    job.watchers.set(peer, { accepted, isSealed: false, results: first, confirmed: first, obstacle: null });
     row.unwatchedSince = null;
     this.#opened.getOrInsertComputed(peer, () => new Map()).set(row.name, job);
     return this.#confirm(peer, job, fetched);

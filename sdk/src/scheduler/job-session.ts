@@ -58,6 +58,8 @@ export class JobSession {
   /** It can exceed `#submitted`, if an earlier session ended before it had heard of all that the server stored. */
   #accepted: number;
   #fetched: number;
+  /** How many results it has missed, because the server had deleted them. */
+  #missed = 0;
   #ending: ClientMessage | undefined;
   #isOver = false;
   #send: Send<ClientMessage> | undefined;
@@ -145,18 +147,24 @@ export class JobSession {
       default:
         this.#isOver = true;
         this.#send = undefined;
-        this.#options.onEnd(
-          message.type === "ended"
-            ? { isCancelled: message.isCancelled }
-            : { refusal: message.message, code: message.code },
-        );
+        this.#options.onEnd(this.#outcomeOf(message));
     }
+  }
+
+  #outcomeOf(message: Extract<ToClient, { type: "ended" | "refused" }>): JobOutcome {
+    if (message.type === "refused") return { refusal: message.message, code: message.code };
+    const missed = this.#missed + message.results - this.#fetched;
+    if (missed === 0) return { isCancelled: message.isCancelled };
+    const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched earlier.`;
+    return { refusal, code: "JOB_UNKNOWN" };
   }
 
   #take(result: Extract<ToClient, { type: "result" }>, output: Uint8Array): void {
     this.#withdrawn.delete(result.index);
     const taking = this.#options.onResult(result, output);
-    const count = ++this.#fetched;
+    this.#missed += result.position - this.#fetched;
+    const count = result.position + 1;
+    this.#fetched = count;
     const confirm = (): void => {
       if (result.needsReply) this.#send?.({ type: "fetched", job: result.job, count });
     };

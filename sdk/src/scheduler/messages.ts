@@ -98,8 +98,13 @@ export interface TaskResult {
   readonly machine: string;
 }
 
-export type ToClient = { readonly job: string } /** A sealed job takes no more tasks. */ & (
-  | { readonly type: "accepted"; readonly count: number; readonly isSealed: boolean }
+export type ToClient = { readonly job: string } & (
+  | {
+      readonly type: "accepted";
+      readonly count: number;
+      /** Whether the job takes no more tasks. */
+      readonly isSealed: boolean;
+    }
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
   /** `index` is that of the job's next task. `detail` names a machine that has declined the job, with its reason. */
@@ -109,7 +114,7 @@ export type ToClient = { readonly job: string } /** A sealed job takes no more t
       readonly detail: string | undefined;
       readonly index: number | undefined;
     }
-  | { readonly type: "ended"; readonly isCancelled: boolean }
+  | { readonly type: "ended"; readonly isCancelled: boolean; readonly results: number }
   | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }
 );
 

@@ -14,7 +14,7 @@ interface OpenedTask extends MeantTask, AsyncDisposable {
   readonly job: Job;
 }
 
-interface MeantTask {
+export interface MeantTask {
   readonly record: JobRecord;
   /** The task's number among the user's inputs; undefined if no task was named. */
   readonly index: number | undefined;

@@ -33,5 +33,6 @@ export async function watchScheduledJob(
   });
   await using _ = new SchedulerLink(validator, session, givingUp(abort));
   const failure = failureOf(await abortable(ended.promise, signal).finally(() => receiver.delivered));
+  signal.throwIfAborted();
   if (failure !== undefined) throw failure;
 }

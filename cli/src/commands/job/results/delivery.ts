@@ -1,6 +1,6 @@
 /** Takes the results of one job into a results folder, whoever has run the job. */
 import { resolve } from "node:path";
-import type { TaskResult } from "@conun/sdk";
+import type { ConunError, TaskResult } from "@conun/sdk";
 import { LeftCheckpoints } from "@conun/sdk/internal/node";
 import type { Context } from "../../../globals.ts";
 import { wordsFor } from "../../../lab/words.ts";
@@ -45,7 +45,7 @@ export interface Delivered {
   readonly isOk: boolean;
   /** The errors for missing results, and for failed tasks. */
   readonly missing: Error | undefined;
-  readonly failed: Error | undefined;
+  readonly failed: ConunError | undefined;
 }
 
 export class Delivery implements AsyncDisposable {

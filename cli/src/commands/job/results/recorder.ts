@@ -81,9 +81,20 @@ export class Recorder implements AsyncDisposable {
     for (const [index, entry] of this.state.entries.entries()) {
       const { run = -1, result, name } = entry;
       if (run === this.#run || result === undefined || !isConfirmed(entry, this.#options.earlier)) continue;
-      if (result.files.length === 0 || existsSync(join(this.#out, name)))
-        yield [index, result, this.state.runs[run]?.trust];
+      if (this.#isPresent(name, result)) yield [index, result, this.state.runs[run]?.trust];
     }
+  }
+
+  /** Counts the job's final results as delivered, although this command has not got them again. @returns Those results. */
+  keepFinal(): [index: number, result: RecordedResult][] {
+    const kept: [number, RecordedResult][] = [];
+    for (const index of this.indexes.values()) {
+      const { name, result } = this.state.entries[index] as Entry;
+      if (this.#delivered.has(index) || result?.status !== "final" || !this.#isPresent(name, result)) continue;
+      this.#delivered.add(index);
+      kept.push([index, result]);
+    }
+    return kept;
   }
 
   /** Notes what a result rests on, before it is written. @param source The job or retry that has delivered it. */
@@ -221,6 +232,10 @@ export class Recorder implements AsyncDisposable {
       known.push([name, cid === UNKNOWN ? await downloadedCid(path, this.#options.signal) : cid]);
     }
     return known;
+  }
+
+  #isPresent(name: string, { files }: RecordedResult): boolean {
+    return files.length === 0 || existsSync(join(this.#out, name));
   }
 
   #pathOf(index: number): string {

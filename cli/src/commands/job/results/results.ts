@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { access, constants, readdir } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit/internal";
-import { describeError, type TaskResult } from "@conun/sdk";
+import { type ConunError, describeError, type TaskResult } from "@conun/sdk";
 import type { Following } from "@conun/sdk/internal/node";
 import { rawPath, UNDELIVERED } from "@conun/sdk/internal/node";
 import { decodeName, encodeName } from "@conun/vm/internal";
@@ -11,7 +11,7 @@ import { cliError } from "../../../errors.ts";
 import { makeFolder, writeNew, writing } from "../../../files.ts";
 import { MARKET_WORDS } from "../../../lab/words.ts";
 import type { Row } from "../../../output/output.ts";
-import type { FailedOutput } from "../record/folder-state.ts";
+import type { FailedOutput, RecordedResult } from "../record/folder-state.ts";
 import { EarlierFolder, type Keep } from "./earlier.ts";
 import { clearFailedOutput, saveFailedOutput } from "./failed-output.ts";
 import { type Layout, layoutOf } from "./layout.ts";
@@ -109,11 +109,16 @@ export class ResultWriter {
     this.tasks = entries?.length ?? tasks;
     this.recorder = recorder;
     this.outcomes = new Outcomes(this.tasks);
-    for (const [index, { kind, code, steps, cost, unverified }, trust] of recorder?.others() ?? []) {
-      this.outcomes.set({ index, kind, code, steps: BigInt(steps), output: new Uint8Array(0) });
-      this.reused.set(index, { cost: cost === undefined ? undefined : BigInt(cost), trust });
-      if (unverified) this.#remarks.set(index, { unverified });
+    for (const [index, result, trust] of recorder?.others() ?? []) {
+      this.count(index, result);
+      this.reused.set(index, { cost: result.cost === undefined ? undefined : BigInt(result.cost), trust });
     }
+  }
+
+  /** Counts a result that the folder already has. */
+  count(index: number, { kind, code, steps, unverified }: RecordedResult): void {
+    this.outcomes.set({ index, kind, code, steps: BigInt(steps), output: new Uint8Array(0) });
+    if (unverified) this.#remarks.set(index, { unverified });
   }
 
   /** The index of a job's task among all inputs; undefined if a later command has replaced the task. */
@@ -385,7 +390,7 @@ export function tasksFailed(
   details: Record<string, unknown>,
   isContainer: boolean,
   words = MARKET_WORDS,
-): Error {
+): ConunError {
   const usual = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
   const hint = first.trap === UNDELIVERED ? "Run the job's original command again to compute them anew." : usual;
   const more = { details, ...(hint !== undefined && { hint }) };

@@ -1,5 +1,6 @@
 /** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
-import { weiOfThreadMicros } from "@conun/sdk/internal";
+import { withHint } from "@conun/cli-kit/internal";
+import { sum, weiOfThreadMicros } from "@conun/sdk/internal";
 import type { ScheduledResult } from "@conun/sdk/internal/streams";
 import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../../globals.ts";
@@ -12,7 +13,7 @@ import type { CostOf } from "../results/index-file.ts";
 import { outcome } from "../results/results.ts";
 import { speedText } from "../results/summary.ts";
 import { ArrivalScreen } from "./screen.ts";
-import { awaitEnd, GUARANTEE, type ResultSource, trustText } from "./source.ts";
+import { awaitEnd, failureHint, GUARANTEE, type ResultSource, trustText } from "./source.ts";
 
 /** Whether a result touches only its own file, so that others can be written meanwhile. */
 function isPlain(result: ScheduledResult): boolean {
@@ -34,12 +35,12 @@ export async function writeScheduled(
   const writer = await delivery.openWriter().catch((error: unknown) => Promise.reject(explain(error)));
   using screen = new ArrivalScreen(given, tasks);
   writer.downloads = { signal: given.signal, onProgress: screen.transferring };
-  const micros = new Float64Array(tasks);
-  const costOf: CostOf = (task) => weiOfThreadMicros(micros[task] ?? 0);
+  const costs = new Map<number, bigint>();
+  const costOf: CostOf = (task) => costs.get(task);
   const write = async (arrived: ScheduledResult): Promise<void> => {
     const result = delivery.place(writer, arrived);
     if (result !== undefined) await writer.write(result);
-    micros[arrived.index] = arrived.micros;
+    costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
     screen.show(result ?? arrived);
   };
   let written = Promise.resolve();
@@ -49,12 +50,19 @@ export async function writeScheduled(
     return written;
   };
   const ending = awaitEnd(given, job, { ...options, out }, { onStored: () => screen.draw(), onResult: writeInTurn });
-  const cause = await ending.finally(() => delivery.recorder?.end("final", trust, costOf));
+  const cause = await ending.finally(() => {
+    const { recorder } = delivery;
+    for (const [index, result] of recorder?.keepFinal() ?? []) {
+      writer.count(index, result);
+      costs.set(recorder?.state.entries[index]?.task ?? index, BigInt(result.cost ?? 0));
+    }
+    return recorder?.end("final", trust, costOf);
+  });
   screen[Symbol.dispose]();
-  if (cause !== undefined && screen.results === 0) throw cause;
+  if (cause !== undefined && costs.size === 0) throw cause;
 
   const delivered = await delivery.finish(given, writer, async () => costOf);
-  const spent = weiOfThreadMicros(micros.reduce((sum, one) => sum + one, 0));
+  const spent = sum([...costs.values()]);
   const seconds = options.since === undefined ? undefined : (performance.now() - options.since) / 1000;
   const speed = { workers: screen.machines.size, seconds, speedup: undefined };
   const windowEnd = options.earlier?.windowEnd ?? null;
@@ -64,7 +72,9 @@ export async function writeScheduled(
   };
   const rows: Row[] = [...delivered.rows, ["checked", TRUSTED_MACHINES], ["used", LAB_WORDS.amount(spent)]];
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
-  return { value, text, failure: (cause as Error | undefined) ?? delivered.missing ?? delivered.failed };
+  const unsolved = delivered.unsolved > 0 ? (cause as Error | undefined) : undefined;
+  const failed = delivered.failed && withHint(delivered.failed, failureHint(id));
+  return { value, text, failure: unsolved ?? delivered.missing ?? failed };
 }
 
 /** As `collect`. */

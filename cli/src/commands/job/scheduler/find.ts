@@ -25,14 +25,21 @@ export async function findScheduled(context: Context, conun: Conun, text: string
   const [job] = all;
   if (job === undefined) return undefined;
   const ids = all.filter(({ isOwn }) => isOwn === job.isOwn).map(({ name }) => name as JobId);
-  if (prefix.length < shortId(job.name).length) ids.push(...(await onMarket(context, conun, text)));
+  const isShort = prefix.length < shortId(job.name).length;
+  const ofMarket = isShort || !job.isOwn ? await onMarket(context, conun, text) : [];
+  // Users name their own jobs, so another user's must not hide one of the market.
+  if (!isShort && ofMarket.length > 0) return undefined;
+  ids.push(...ofMarket);
   if (ids.length > 1) throw ambiguous(prefix, ids.toReversed());
   return { ...job, id: job.name as JobId, validator, names };
 }
 
 function onMarket(context: Context, conun: Conun, text: string): Promise<JobId[]> {
-  return meantJob(context, conun, text).then(
-    ({ jobId }) => [jobId],
-    (error: unknown) => (hasCode(error, "JOB_UNKNOWN") ? [] : Promise.reject(error)),
-  );
+  const { signal } = context;
+  return meantJob(context, conun, text)
+    .then(({ jobId, fromBlock }) => conun.attach(jobId, { fromBlock, signal }))
+    .then(
+      ({ id }) => [id],
+      (error: unknown) => (hasCode(error, "JOB_UNKNOWN") ? [] : Promise.reject(error)),
+    );
 }

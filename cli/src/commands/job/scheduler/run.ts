@@ -1,4 +1,5 @@
 /** `conun job run` in a lab with a scheduler. */
+import { withHint } from "@conun/cli-kit/internal";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
 import type { ScheduledResult } from "@conun/sdk/internal/streams";
 import type { Context } from "../../../globals.ts";
@@ -6,8 +7,8 @@ import { LAB_WORDS } from "../../../lab/words.ts";
 import { quotedEnd } from "../../../output/words.ts";
 import type { WaitingOptions } from "../options.ts";
 import type { Seed } from "../record/seed.ts";
-import { outcome, requireAllOk } from "../results/results.ts";
-import { awaitEnd, GUARANTEE, type ResultSource } from "./source.ts";
+import { outcome, tasksFailed } from "../results/results.ts";
+import { awaitEnd, failureHint, GUARANTEE, type ResultSource } from "./source.ts";
 
 /** @param show Prints the task's output. */
 export async function runOne(
@@ -32,5 +33,5 @@ export async function runOne(
     const ending = { guarantee: GUARANTEE, spent, final: true, windowEnd: null };
     context.out.result({ ok, jobId: job.id, seed, ...shown, ...ending }, "");
   } else context.out.note(`${LAB_WORDS.ending(outcome(result))}, used ${LAB_WORDS.amount(spent)}`);
-  requireAllOk(results, { jobId: job.id }, LAB_WORDS);
+  if (!ok) throw withHint(tasksFailed(result, 1, 1, { jobId: job.id }, true, LAB_WORDS), failureHint(job.id));
 }

@@ -4,6 +4,8 @@ import { hasCode } from "@conun/sdk/internal";
 import type { Names } from "@conun/sdk/internal/status";
 import { type ScheduledResult, watchScheduledJob } from "@conun/sdk/internal/streams";
 import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { shortId } from "../job-id.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { detached, left } from "../results/collect.ts";
 import { forgetJob } from "../submit/unfinished.ts";
@@ -30,6 +32,9 @@ export const GUARANTEE: Guarantee = guaranteeOf({ resolver: NOBODY }, { isDeterm
 
 export const trustText = (names: Names): string =>
   `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}; public`;
+
+export const failureHint = (jobId: string): string =>
+  `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. Repeat the command to run the failed tasks again; with the same --out, a map keeps its other results.`;
 
 /** A job that the server already has. */
 export function watched(job: FoundJob): ResultSource {

@@ -1,5 +1,7 @@
 /** Gives the tasks of `job map` and `job run` to a lab's scheduler. */
 import { untilAborted } from "@conun/cli-kit/internal";
+import { failure } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
 import { newJobId, requireFittingMachine, ScheduledJob, termsOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
@@ -14,7 +16,7 @@ import { updateRecord } from "../record/record.ts";
 import { labFor } from "../scheduled.ts";
 import { checkDestination, type JobOrder } from "../submit/post.ts";
 import { forgetJob, postingStore, type ScheduledPosting, scheduledStore } from "../submit/unfinished.ts";
-import { findScheduled } from "./find.ts";
+import { type FoundJob, findScheduled } from "./find.ts";
 import { type Follower, type ResultSource, watched } from "./source.ts";
 
 export interface Submission extends ResultSource {
@@ -45,7 +47,7 @@ export async function prepareScheduled(
   if (found !== undefined) context.out.note("this command was interrupted earlier: resuming its job");
   if (found !== undefined && found.status !== "open") {
     context.out.note(`job ${shortId(found.id)}`);
-    return { ...watched(found), store: async () => undefined };
+    return { ...watched({ ...found, tasks: inputs.count }), store: () => requireUncancelled(found) };
   }
 
   await checkDestination(order, (earlier ?? order.reused) !== undefined);
@@ -56,6 +58,12 @@ export async function prepareScheduled(
   await order.seed?.markUsed();
   await updateRecord(jobId, { seed: String(seed) });
   return submission(lab, order, jobId);
+}
+
+async function requireUncancelled({ id, status }: FoundJob): Promise<void> {
+  if (status !== "closing" && status !== "cancelled") return;
+  await forgetJob(id);
+  throw failure("NO_MATCH", `Job ${shortId(id)} was cancelled.`, { hint: "Repeat the command to begin a new job." });
 }
 
 async function unchanged(
@@ -90,7 +98,7 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
     return job;
   };
   const explain = (context: Context, error: unknown): unknown =>
-    context.signal.aborted && job?.isDetached === false
+    context.signal.aborted && job?.isDetached === false && !hasCode(error, "TIMED_OUT")
       ? cliError("INTERRUPTED", "Interrupted before the lab had all tasks, so the job was cancelled.")
       : error;
   return {
@@ -104,6 +112,7 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
       // A result that arrives meanwhile must not count as fetched.
       const started = start({ ...context, signal }, { onResult: () => untilAborted(signal) });
       await started.stored().catch(async (error: unknown) => {
+        leaving.abort();
         await Promise.allSettled([started.done, forgetJob(id)]);
         throw explain(context, error);
       });
