@@ -101,6 +101,13 @@ describe("the bundles of an executor's calls", () => {
     expect(await drain(undefined, { callMicros: 50_000 })).to.have.length(500);
   });
 
+  it("sends more tasks at once the longer the calls take", async () => {
+    add(range(1000));
+    expect(open).to.have.length(32);
+    for (const task of open.slice(0, 10)) await finish(task, { callMicros: 2e6 });
+    expect(open).to.have.length(256);
+  });
+
   it("keeps a bundle small enough for a message", async () => {
     add(range(300), 10_000);
     const sizes = (await drain()).map(({ bytes }) => bytes);

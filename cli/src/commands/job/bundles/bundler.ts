@@ -29,8 +29,6 @@ interface Task {
   readonly timer: NodeJS.Timeout;
 }
 
-/** The places for tasks. A bundle keeps its place until its result, and a single call for at most `SILENCE_MS`. */
-const PLACES = { short: 32, slow: 256 } as const;
 /** A bundle without a result after this time may hold a slow call, so its calls are sent again singly. */
 const PATIENCE_MS = 2_000;
 /** While a bundle has no result, the next one waits this long to become full. */
@@ -50,6 +48,7 @@ export class Bundler implements Disposable {
   /** Those whose results are wanted, by their numbers. */
   readonly #calls = new Map<number, Call>();
   readonly #tasks = new Map<number, Task>();
+  /** The tasks that take up a place. A single call gives up its place after `SILENCE_MS`. */
   readonly #placed = new Set<Task>();
   /** These have been in a bundle, and go before the calls that were never sent. */
   readonly #returned: Call[] = [];
@@ -141,7 +140,7 @@ export class Bundler implements Disposable {
   }
 
   #send(mayFill = true): void {
-    while (this.#waiting > 0 && this.#placed.size < (this.#pace.isSlow ? PLACES.slow : PLACES.short)) {
+    while (this.#waiting > 0 && this.#placed.size < this.#pace.places) {
       if (mayFill && this.#waiting < this.#pace.size && this.#placed.values().some(isBundle)) {
         this.#sendLater();
         break;
