@@ -114,9 +114,9 @@ export class Bundler implements Disposable {
     }
     if (this.#pace.noteResult(calls.length, answers.length, Number(result.steps) / 1000)) this.#renewAfter(number);
     this.#returned.push(...calls.slice(answers.length));
-    const { kind, check, text } = result;
+    const { kind, text } = result;
     const steps = result.steps / BigInt(answers.length);
-    const plain = { kind, check, text, code: 0, trap: undefined, output: NO_OUTPUT };
+    const plain = { kind, text, code: 0, trap: undefined, output: NO_OUTPUT };
     return answers.flatMap((answer, place) => {
       const index = (calls[place] as Call).number;
       const own = place === answers.length - 1 ? result : plain;

@@ -21,8 +21,10 @@ export async function callsToBundle(
   const isExecutor = options.append !== undefined && options.functionFile !== undefined;
   const isSmall = inputs.bytes !== undefined && inputs.bytes <= MAX_HELD_BYTES;
   if (!isExecutor || !options.ownProcess || !isSmall || sendsFiles(inputs, options)) return undefined;
-  return Array.fromAsync(inputs.read(), (input) => {
+  const calls: TaskInput[] = [];
+  for await (const input of inputs.read()) {
     const task = toTask(input, program);
-    return typeof task === "function" ? task() : task;
-  });
+    calls.push(typeof task === "function" ? await task() : task);
+  }
+  return calls;
 }
