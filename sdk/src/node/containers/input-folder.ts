@@ -1,7 +1,6 @@
-import { chmodSync, writeFileSync } from "node:fs";
-import { chmod, cp, link, mkdir, writeFile } from "node:fs/promises";
+import { chmodSync, readdirSync, writeFileSync } from "node:fs";
+import { chmod, cp, link, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { emptyFolder, isEmpty } from "./folders.ts";
 
 /** Where a task finds its input files, read-only. */
 export const INPUT_FOLDER = "/in";
@@ -29,7 +28,8 @@ export async function fillInputFolder(root: string, { files, folders }: InputFol
     await chmod(path, 0o755);
   };
   await create(root);
-  if (!isEmpty(root)) await emptyFolder(root);
+  // Starting a process for this would take as long as a short task.
+  for (const name of readdirSync(root)) await rm(join(root, name), { recursive: true });
   for (const path of folders) await create(join(root, path));
   for (const [path, content] of files) {
     await create(dirname(join(root, path)));
