@@ -31,3 +31,4 @@ export {
 } from "../scheduler/messages.ts";
 export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";
 export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
+export { type ReceivedInput, splitInput } from "../scheduler/task-input.ts";

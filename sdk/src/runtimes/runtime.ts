@@ -40,6 +40,8 @@ export interface Execution {
   readonly limits: TaskLimits;
   /** @internal The step limit is lower than the task's own, so running out of steps is no result. */
   readonly isProbe?: boolean | undefined;
+  /** @internal The contents of input files that have come with the task, by their verified CIDs. */
+  readonly enclosedFiles?: ReadonlyMap<string, Uint8Array> | undefined;
   /** Names the task across restarts, so that it finds its checkpoint folder again. */
   readonly key?: string | undefined;
   /** @internal Without it, a checkpoint stays on this machine. */

@@ -11,6 +11,9 @@ export const KEPT_SECONDS = 14 * 86_400;
 const MAX_BYTES = 2 ** 31 - 1;
 const TRANSFER_MS = 3_600_000;
 
+/** The input files of a task travel in its payload if they are within these limits together. */
+export const ENCLOSED = { files: 64, bytes: 48 * 1024 } as const;
+
 const size = z.int().min(0).max(MAX_BYTES);
 
 const HEADS = {
@@ -22,8 +25,12 @@ const HEADS = {
     outputBytes: size,
     storesFiles: z.boolean(),
   }),
-  /** The bytes are the task's input region, after a `job` payload if the task has a program and limits of its own. */
-  input: z.object({ type: z.literal("input"), descriptionBytes: size.optional() }),
+  /** The bytes end with the task's input region: see task-input.ts. */
+  input: z.object({
+    type: z.literal("input"),
+    descriptionBytes: size.optional(),
+    fileBytes: z.array(size).max(ENCLOSED.files).optional(),
+  }),
   /** The bytes are the task's output. */
   result: z.object({
     type: z.literal("result"),

@@ -12,7 +12,7 @@ import { Coalescer } from "./coalescer.ts";
 /** A replay that takes longer is given up: no interpreter is that slow on what is replayed. */
 const REPLAY_SECONDS = 600;
 
-export interface Task extends Pick<Execution, "key" | "onLog" | "storeFiles"> {
+export interface Task extends Pick<Execution, "enclosedFiles" | "key" | "onLog" | "storeFiles"> {
   readonly jobId: string;
   readonly programId: ProgramId;
   /** The loaded program of a job. Self-tests, disputes and fleet nodes have none: they use the pool's copy of `programId`. */

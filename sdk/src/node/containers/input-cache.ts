@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, statfsSync, statSync } from "node:fs";
-import { chmod, mkdir, rename, rm, utimes } from "node:fs/promises";
+import { chmod, mkdir, rename, rm, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import pLimit from "p-limit";
 import { abortable } from "../../abort.ts";
 import type { FileSource, StoredFile } from "../../files/stored-file.ts";
+import type { Execution } from "../../runtimes/runtime.ts";
 import { totalSize } from "../../sizes.ts";
 import { downloadFile } from "../files/download.ts";
 import { FILE_TIME } from "../images/image.ts";
@@ -28,7 +29,7 @@ interface Entry {
   turn: Promise<unknown>;
 }
 
-export interface InputRequest extends FileSource {
+export interface InputRequest extends FileSource, Pick<Execution, "enclosedFiles"> {
   /** Requesters share no files: without root, a task can write to the one that is its standard input. */
   readonly requester: string;
   /** Bytes that the task may write. */
@@ -42,6 +43,12 @@ export interface HeldInputs extends Disposable {
 }
 
 const contentOf = ({ folder }: Entry): string => join(folder, "content");
+
+/** An earlier draft may be read-only. */
+async function replaceDraft(draft: string, content: Uint8Array): Promise<void> {
+  await rm(draft, { force: true });
+  await writeFile(draft, content, { flush: true });
+}
 
 /** Keeps the input files of tasks within a limit, and evicts those that were used least recently. */
 export class InputCache {
@@ -154,7 +161,7 @@ export class InputCache {
   async #download(
     missing: readonly Entry[],
     files: ReadonlyMap<string, StoredFile>,
-    { storage, providers, signal: given, onProgress }: InputRequest,
+    { storage, providers, signal: given, onProgress, enclosedFiles }: InputRequest,
   ): Promise<void> {
     const failed = new AbortController();
     const signal = AbortSignal.any([failed.signal, ...(given ? [given] : [])]);
@@ -169,7 +176,10 @@ export class InputCache {
       if (existsSync(contentOf(entry))) return;
       const draft = join(entry.folder, "draft");
       await mkdir(entry.folder, { recursive: true });
-      await downloadFile(files.get(entry.folder) as StoredFile, draft, { storage, providers, signal, onBytes });
+      const file = files.get(entry.folder) as StoredFile;
+      const enclosed = enclosedFiles?.get(file.cid);
+      if (enclosed?.length === file.size) await replaceDraft(draft, enclosed);
+      else await downloadFile(file, draft, { storage, providers, signal, onBytes });
       await chmod(draft, 0o555);
       await utimes(draft, FILE_TIME, FILE_TIME);
       await rename(draft, contentOf(entry));

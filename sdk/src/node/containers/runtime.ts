@@ -219,7 +219,7 @@ export class ContainerRuntime implements Runtime {
       const { storage, providers, requester = "" } = options;
       const { diskBytes, config } = program;
       const signal = this.#orClosing(task.signal);
-      const request = { storage, providers, requester, diskBytes, signal };
+      const request = { storage, providers, requester, diskBytes, signal, enclosedFiles: task.enclosedFiles };
       if (spec.files === undefined) await this.#inputs.makeRoom(diskBytes);
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
       const transferring = { ...task, signal, secret: config.key };

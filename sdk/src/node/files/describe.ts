@@ -1,12 +1,13 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
+import { buffer } from "node:stream/consumers";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { encryptBlob } from "../../private/blobs.ts";
 import { type PutBlock, writeFile } from "../../storage/blocks/write-file.ts";
-import { LEAF_BYTES } from "../../storage/cid.ts";
+import { LEAF_BYTES, rawCid } from "../../storage/cid.ts";
 import { storageError } from "../../storage/errors.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { noteStreamed } from "../garbage.ts";
@@ -66,6 +67,13 @@ export async function cutFile(
 ): Promise<string> {
   return (await writeFile(storedContent(path, file, options), putBlock, { signal: options.signal, concurrency: 1 }))
     .cid;
+}
+
+/** The stored content of a local file of one block. @throws StorageError `STORAGE_BAD_INPUT` if it has changed. */
+export async function readSmallFile(path: string, file: StoredFile): Promise<Uint8Array> {
+  const content = await buffer(storedContent(path, file, {}));
+  if (String(await rawCid(content)) !== file.cid) throw changedError(path);
+  return content;
 }
 
 /** What a local file will be in storage. A large file is read again only if its size, times or inode have changed. */

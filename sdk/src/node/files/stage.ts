@@ -26,7 +26,7 @@ import { totalSize } from "../../sizes.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
 import { requireNoSecretFiles, SEARCHED_INPUT_FILES } from "../upload/secret-files.ts";
 import { describeSkippedResults, Selection, type UploadOptions } from "../upload/selection.ts";
-import { describeFile } from "./describe.ts";
+import { describeFile, readSmallFile } from "./describe.ts";
 import { TaskFiles } from "./task-files.ts";
 import { uploadInputs } from "./upload.ts";
 
@@ -108,6 +108,10 @@ export async function stageFiles(
     const sources = files.map((file) => ({ path: paths.get(file.cid) as string, file }));
     await uploadInputs(client, storage, sources, { signal, onProgress: progressOf("uploading", options) });
   };
+  const readFiles: LoadedProgram["readFiles"] = async (wanted) => {
+    if (!wanted.every(({ cid }) => paths.has(cid))) return undefined;
+    return Promise.all(wanted.map((file) => readSmallFile(paths.get(file.cid) as string, file)));
+  };
   async function* staged(): AsyncGenerator<TaskInput> {
     for await (const task of read()) {
       if (namesLocalFiles(task)) {
@@ -116,7 +120,8 @@ export async function stageFiles(
       } else yield task;
     }
   }
-  return { program: sizes.size === 0 ? program : Object.assign(program, { uploadFiles }), read: staged, sizes };
+  if (sizes.size > 0) Object.assign(program, { uploadFiles, readFiles });
+  return { program, read: staged, sizes };
 }
 
 /** Gives a program room for input files of this size. @throws ConunError `POOL_UNFIT` if no worker can run it then. */

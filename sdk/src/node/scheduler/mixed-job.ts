@@ -1,11 +1,14 @@
+import type { TaskInput } from "@conun/vm";
 import { holdFiles } from "../../files/holds.ts";
+import type { StoredFile } from "../../files/stored-file.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
 import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
-import { keptUntil } from "../../scheduler/payloads.ts";
+import { ENCLOSED, keptUntil } from "../../scheduler/payloads.ts";
+import { totalSize } from "../../sizes.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import type { Storage } from "../../storage/storage.ts";
 import { ScheduledJob, type ScheduledJobParts } from "./scheduled-job.ts";
@@ -26,6 +29,17 @@ export interface AddedTask {
 
 /** How long a job without tasks waits for the server to confirm its end. */
 const ENDING_MS = 5_000;
+
+const isEnclosable = (files: readonly StoredFile[]): boolean =>
+  files.length <= ENCLOSED.files && totalSize(files) <= ENCLOSED.bytes;
+
+async function firstTask(inputs: TaskInputs, name: string): Promise<TaskInput> {
+  for await (const input of inputs) {
+    const task = toTask(input, name);
+    return typeof task === "function" ? task() : task;
+  }
+  throw new TypeError("There is no task to add.");
+}
 
 /** A scheduled job whose tasks each have their own program and limits. It begins with its first task. */
 export class MixedJob implements AsyncDisposable {
@@ -51,17 +65,17 @@ export class MixedJob implements AsyncDisposable {
     const { program, options } = work;
     const { signal } = options;
     const { inputs, files, upload } = await collectFiles(program, searchedInputs(given, options), false);
-    const [first] = await Array.fromAsync(inputs, (input) => toTask(input, program.name));
-    if (first === undefined) throw new TypeError("There is no task to add.");
-    const input = typeof first === "function" ? await first() : first;
-    await Promise.all([this.#publish(work), upload(this.#storage, signal)]);
+    const input = await firstTask(inputs, program.name);
+    const enclosed = isEnclosable(files()) ? await program.readFiles?.(files()) : undefined;
+    await Promise.all([this.#publish(work), enclosed ?? upload(this.#storage, signal)]);
     signal?.throwIfAborted();
     this.#job ??= this.#start(program);
     const job = this.#job;
-    await holdFiles(this.#parts.client, this.#storage, { jobId: job.id, until: keptUntil() }, files(), signal);
+    const hold = { jobId: job.id, until: keptUntil() };
+    if (enclosed === undefined) await holdFiles(this.#parts.client, this.#storage, hold, files(), signal);
     signal?.throwIfAborted();
     const ending = Promise.withResolvers<StreamResult>();
-    const number = job.addOwn({ ...work, input, onRefused: ending.reject });
+    const number = job.addOwn({ ...work, input, enclosed, onRefused: ending.reject });
     this.#waiting.set(number, ending);
     const forget = (): boolean => this.#waiting.delete(number);
     ending.promise.then(forget, forget);

@@ -19,6 +19,7 @@ import { JobSession } from "../../scheduler/job-session.ts";
 import { type Obstacle, type Resources, SCHEDULER_LIMITS, type TaskResult } from "../../scheduler/messages.ts";
 import { describeObstacle, MAX_DETAIL } from "../../scheduler/obstacles.ts";
 import { keptUntil } from "../../scheduler/payloads.ts";
+import { joinInput } from "../../scheduler/task-input.ts";
 import { shortLine } from "../../short-text.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import { failureOf, givingUp } from "./job-troubles.ts";
@@ -37,9 +38,11 @@ export interface ScheduledJobParts extends ResultReceiverParts {
   readonly isDetachable?: boolean;
 }
 
-/** A task with a program and limits of its own. Its files must be in storage, and held for the job. */
+/** A task with a program and limits of its own. */
 export interface OwnTask extends Work {
   readonly input: TaskInput;
+  /** The contents of its files. Without them, the files must be in storage, and held for the job. */
+  readonly enclosed: readonly Uint8Array[] | undefined;
   /** Gets the reason why the task cannot start. The task is withdrawn, and the job goes on. */
   readonly onRefused: (error: unknown) => void;
 }
@@ -242,8 +245,7 @@ export class ScheduledJob {
     const region = inputRegion({ ...input, seed: input.seed ?? deriveSeed(input, number, this.#seed) });
     const own = this.#own.get(number);
     const description = own && (await this.#describe(own));
-    const head = { type: "input", descriptionBytes: description?.length } as const;
-    const bytes = description === undefined ? region : Buffer.concat([description, region]);
+    const { head, bytes } = joinInput({ description, enclosed: own?.enclosed, region });
     const payload = await this.#receiver.payloads.encode(head, bytes, this.#cancelled.signal);
     const index = session.submit(payload, this.#resourcesOf(number));
     this.#indexes.set(number, index);

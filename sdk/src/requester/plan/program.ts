@@ -34,6 +34,8 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
   readonly id: ProgramId;
   /** @internal Set if tasks have input files on this machine: uploads those that a job needs. */
   readonly uploadFiles?: (storage: Storage, files: readonly StoredFile[], signal?: AbortSignal) => Promise<void>;
+  /** @internal Set with `uploadFiles`: reads small files. Undefined if one of them is not on this machine. */
+  readonly readFiles?: (files: readonly StoredFile[]) => Promise<Uint8Array[] | undefined>;
   /** What it finds as its first argument where a task has none: the name of its file. */
   readonly name: string;
 }

@@ -10,6 +10,7 @@ import {
   type Outcome,
   type PayloadHead,
   type Payloads,
+  type ReceivedInput,
 } from "@conun/sdk/internal/scheduler";
 import { CONTAINER_STEPS_PER_SECOND } from "@conun/sdk/runtimes";
 import type { Storage } from "@conun/sdk/storage";
@@ -63,13 +64,13 @@ export class ScheduledProgram implements Disposable {
     this.#description = description;
   }
 
-  /** @param region Undefined if storage has lost it. @throws If this machine does not run the task. */
-  async run(task: MachineTask, region: Uint8Array | undefined, signal: AbortSignal): Promise<Outcome> {
+  /** @param input Undefined if storage has lost it. @throws If this machine does not run the task. */
+  async run(task: MachineTask, input: ReceivedInput | undefined, signal: AbortSignal): Promise<Outcome> {
     this.#running++;
     this.idleSince = undefined;
     try {
       const { terms, executable } = await abortable(this.#prepare(task), signal);
-      return await this.#run(task, region, terms, executable, signal);
+      return await this.#run(task, input, terms, executable, signal);
     } finally {
       if (--this.#running === 0) this.idleSince = steadyNow();
     }
@@ -126,7 +127,7 @@ export class ScheduledProgram implements Disposable {
 
   async #run(
     task: MachineTask,
-    region: Uint8Array | undefined,
+    input: ReceivedInput | undefined,
     terms: Described["terms"],
     executable: Executable,
     signal: AbortSignal,
@@ -143,16 +144,16 @@ export class ScheduledProgram implements Disposable {
       const place = { jobId: job.name as Hex, hint: "", storage: this.#lab.storage, until: keptUntil() };
       return uploadOutputs(client, { ...place, requester: terms.requester }, paths, options);
     };
-    const compute = async (input: Uint8Array): Promise<TaskOutcome> => {
+    const compute = async ({ region, enclosedFiles }: ReceivedInput): Promise<TaskOutcome> => {
       // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
       const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
       const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: seconds };
-      const tasks = [{ ...own, executable: logged, input, limits, storeFiles }];
+      const tasks = [{ ...own, executable: logged, input: region, enclosedFiles, limits, storeFiles }];
       const { outcomes } = await computer.run({ tasks, needs: needsOf({ limits }, executable.traits), signal });
       return outcomes[0] as TaskOutcome;
     };
     const failure = (reason: string): TaskOutcome => unstartedResult(reason, { limits: vmLimits(limits) });
-    const outcome = region === undefined ? failure("The task's input is no longer in storage.") : await compute(region);
+    const outcome = input === undefined ? failure("The task's input is no longer in storage.") : await compute(input);
     const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
     const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
       const head = { type: "result", kind, steps: Number(outcome.steps), warnings: log?.warnings } as const;

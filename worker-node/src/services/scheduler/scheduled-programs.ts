@@ -1,7 +1,7 @@
 import { describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { isLost } from "@conun/sdk/internal/node";
-import { digestOf, type MachineTask, type Outcome, Payloads } from "@conun/sdk/internal/scheduler";
+import { digestOf, type MachineTask, type Outcome, Payloads, splitInput } from "@conun/sdk/internal/scheduler";
 import { httpStorage } from "@conun/sdk/storage";
 import { type LabStorage, ScheduledProgram, type ScheduledProgramParts } from "./scheduled-program.ts";
 
@@ -12,6 +12,10 @@ function storageOf(validator: string): LabStorage {
   const url = `${validator}/storage`;
   const storage = httpStorage({ url, outputs: true });
   return { validator, url, storage, payloads: new Payloads(storage) };
+}
+
+function undefinedIfLost(error: unknown): undefined {
+  if (!isLost(error)) throw error;
 }
 
 /** Gives each task to its program. The tasks of one user that have the same description share one, in any job. */
@@ -30,11 +34,12 @@ export class ScheduledPrograms implements Disposable {
     const { name, user } = task.job;
     const storage = this.#storages.getOrInsertComputed(validator, storageOf);
     try {
-      const { description, region } = await readInput(storage, task, signal);
+      const input = await storage.payloads.decode("input", task.input, signal).then(splitInput, undefinedIfLost);
+      const description = input?.description ?? task.job.description;
       signal.throwIfAborted();
       const key = `${this.#digests.getOrInsertComputed(description, digestOf)} ${user}`;
       const create = (): ScheduledProgram => new ScheduledProgram(this.#parts, storage, description);
-      return await this.#programs.getOrInsertComputed(key, create).run(task, region, signal);
+      return await this.#programs.getOrInsertComputed(key, create).run(task, input, signal);
     } catch (cause) {
       if (signal.aborted) return undefined;
       const error = describeError(cause);
@@ -54,22 +59,5 @@ export class ScheduledPrograms implements Disposable {
 
   [Symbol.dispose](): void {
     for (const program of this.#programs.values()) program[Symbol.dispose]();
-  }
-}
-
-/** The description is the task's own, or else its job's. There is no region if storage has lost the input. */
-async function readInput(
-  { payloads }: LabStorage,
-  { job, input }: MachineTask,
-  signal: AbortSignal,
-): Promise<{ readonly description: Uint8Array; readonly region?: Uint8Array }> {
-  try {
-    const { head, bytes } = await payloads.decode("input", input, signal);
-    const { descriptionBytes } = head;
-    if (descriptionBytes === undefined) return { description: job.description, region: bytes };
-    return { description: bytes.subarray(0, descriptionBytes), region: bytes.subarray(descriptionBytes) };
-  } catch (error) {
-    if (!isLost(error)) throw error;
-    return { description: job.description };
   }
 }
