@@ -230,7 +230,7 @@ export function createProgram(
   job.command("serve", { hidden: true }).action(
     act(async () => {
       const { serveCommand } = await import("./commands/job/serve/serve.ts");
-      return (context: Context) => serveCommand(context, () => createProgram(signal));
+      return (context: Context) => serveCommand(context, createProgram(signal));
     }),
   );
 

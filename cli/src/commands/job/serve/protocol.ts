@@ -46,7 +46,7 @@ export function parseRequest(line: string): ServeRequest {
   }
 }
 
-/** @param commandLine One that has parsed nothing yet. */
+/** @param commandLine It forgets each request when it parses the next one. */
 export function parseMapArguments(commandLine: Command, words: readonly string[]): MapArguments {
   const isMap = (command: Command): boolean => command.name() === "map" && command.parent?.name() === "job";
   const map = (everyCommand(commandLine).find(isMap) as Command).action(() => undefined);

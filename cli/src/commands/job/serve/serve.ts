@@ -12,9 +12,9 @@ import { Session } from "./session.ts";
  * `conun job serve`, which only the Snakemake plugin uses: runs a task for each line of standard input, and cancels the
  * unfinished ones when that closes.
  *
- * @param newCommandLine Makes the parser of a request's arguments.
+ * @param commandLine The parser of a request's arguments.
  */
-export async function serveCommand(given: Context, newCommandLine: () => Command): Promise<void> {
+export async function serveCommand(given: Context, commandLine: Command): Promise<void> {
   // The jobs of a reader that has died must still be cancelled.
   process.stderr.on("error", () => undefined);
   const closed = new AbortController();
@@ -27,7 +27,7 @@ export async function serveCommand(given: Context, newCommandLine: () => Command
   const running = new Set<Promise<void>>();
   try {
     for await (const line of lines) {
-      const answering = answer(session, parseRequest(line), newCommandLine);
+      const answering = answer(session, parseRequest(line), commandLine);
       running.add(answering);
       void answering.then(() => running.delete(answering));
     }
@@ -39,7 +39,7 @@ export async function serveCommand(given: Context, newCommandLine: () => Command
   given.signal.throwIfAborted();
 }
 
-async function answer(session: Session, request: ServeRequest, newCommandLine: () => Command): Promise<void> {
+async function answer(session: Session, request: ServeRequest, commandLine: Command): Promise<void> {
   const send = (event: ServeEvent): void => {
     process.stdout.write(`${JSON.stringify({ id: request.id, ...event })}\n`);
   };
@@ -47,7 +47,7 @@ async function answer(session: Session, request: ServeRequest, newCommandLine: (
     if ("machinesOf" in request) {
       send({ event: "machines", machines: await session.machines(request.machinesOf ?? undefined) });
     } else {
-      await session.run(parseMapArguments(newCommandLine(), request.arguments), send);
+      await session.run(parseMapArguments(commandLine, request.arguments), send);
       send({ event: "confirmed" });
     }
   } catch (error) {

@@ -8,6 +8,7 @@ import { toJson } from "../../../output/output.ts";
 import { isForOneJob } from "../append.ts";
 import { checkedOptions } from "../containers/settings.ts";
 import { estimateOptions } from "../options.ts";
+import type { CommandOptions } from "../placeholders/command.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { Kept } from "./kept.ts";
 import type { MapArguments } from "./protocol.ts";
@@ -72,5 +73,5 @@ export class Submitter implements AsyncDisposable {
 }
 
 /** The scheduler makes no checks. Placeholders can ask for mounts, which it does not offer either. */
-const isForMarket = ({ check, ...options }: MapArguments["options"]): boolean =>
+const isForMarket = ({ check, ...options }: MapArguments["options"] & CommandOptions): boolean =>
   check !== 0 || isForOneJob(options) || options.compare !== undefined || options.placeholders !== false;
