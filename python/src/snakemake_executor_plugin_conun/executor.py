@@ -67,7 +67,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self._session = Session(warn=self._warn, on_failure=self._end_run)
         except ConunError as error:
             raise WorkflowError(str(error)) from error
-        self._needs_checks = threading.Event()
+        self._needs_check = threading.Event()
         super().__init__(workflow, logger)
 
     def __post_init__(self) -> None:
@@ -82,13 +82,16 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         self._searched: set[Any] = set()
         # The Snakefile's functions need not be thread-safe.
         self._evaluating = threading.Lock()
-        # A status check only looks at this process's threads.
-        self.next_seconds_between_status_checks = 0.2
 
     def _wait_thread(self) -> None:
         """A run without jobs is never shut down, and a status check would fail while Python exits."""
-        self._needs_checks.wait()
+        self._needs_check.wait()
         super()._wait_thread()
+
+    async def sleep(self) -> None:
+        """The next status check comes when a job has ended, or at the shutdown. This thread has no other work."""
+        self._needs_check.wait()
+        self._needs_check.clear()
 
     def _end_run(self, reason: str) -> None:
         # A scheduler that is already shutting down would not show the reason.
@@ -99,7 +102,6 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         """`run_job` prints the job, once its values are up to date."""
 
     def run_job(self, job: Any) -> None:
-        self._needs_checks.set()
         info = SubmittedJobInfo(job)
         internal = internal_files(job)
         for member in members_of(job):
@@ -116,6 +118,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             return
         info.aux = {"internal": internal, "run": self._threads.submit(self._run, info, task, later, internal)}
         self.report_job_submission(info)
+        info.aux["run"].add_done_callback(lambda _: self._needs_check.set())
 
     def _next_task(self, job: Any, pending: list[Any], internal: set[Any]) -> tuple[Task, list[Any]]:
         """With the group's jobs that are left for later tasks."""
@@ -192,7 +195,9 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             take_logs(result, task.declared, self._placer)
             shutil.rmtree(task.folder, ignore_errors=True)
 
-    def _run_in_first_image(self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str, int | None], None]) -> None:
+    def _run_in_first_image(
+        self, job: Any, task: Task, receiving: list[str], on_posted: Callable[[str, int | None], None]
+    ) -> None:
         """Like Snakemake, it falls back from a pinned list to the environment file."""
         *pinned, last = task.images
         for image in set(pinned) - self._failed_images:
@@ -239,7 +244,9 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         was_cancelled = self._is_cancelled
         self._session.await_confirmations()
         self.cancel_jobs([])
-        self._needs_checks.set()
+        # The checks end when they see this, so it must be set before they wake.
+        self.wait = False
+        self._needs_check.set()
         super().shutdown()
         if unconfirmed := self._session.unconfirmed():
             self._mark_incomplete(unconfirmed)

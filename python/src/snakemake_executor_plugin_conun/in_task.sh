@@ -7,7 +7,10 @@ export TMPDIR=/tmp
 mkdir -p /out/outputs /out/logs /out/times
 echo >/out/times/begun
 
-make_parent() { mkdir -p -- "$(dirname -- "$1")"; }
+make_parent() {
+  local path=${1%/}
+  [[ $path != ?*/* || -d ${path%/*} ]] || mkdir -p -- "${path%/*}"
+}
 
 # Inputs are copied, because tar, find, gzip and others treat links differently from files.
 copy_input() {
