@@ -2,6 +2,7 @@
 import { commandRows, importRows } from "./breadth/commands.ts";
 import { pythonRows } from "./breadth/python.ts";
 import { schedulerRows } from "./breadth/scheduler.ts";
+import { snakemakeRows } from "./breadth/snakemake.ts";
 import { scheduledRows } from "./lab/job-time.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
@@ -15,6 +16,7 @@ export const run: Bench = (context) =>
       ["imports", importRows],
       ["hyperqueue", scheduledRows],
       ["python", pythonRows],
+      ["snakemake", snakemakeRows],
     ],
     context,
   );
