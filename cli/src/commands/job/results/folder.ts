@@ -363,7 +363,8 @@ export class ResultsFolder {
   /** The line break comes first, so that a line that was cut off does not spoil the next one. */
   #append(change: FolderChange): Promise<void> {
     // Each result adds a line or two, which cost less than a trip to the thread pool.
-    return writing(this.#record, Promise.try(appendFileSync, this.#record, `\n${JSON.stringify(change)}`));
+    const append = async (): Promise<void> => appendFileSync(this.#record, `\n${JSON.stringify(change)}`);
+    return writing(this.#record, append());
   }
 
   async #finishMoves(state: FolderState | undefined): Promise<void> {
