@@ -120,11 +120,13 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(JSON.parse((await ada.run(map("c", "--output", "json"))).out)).to.include({ ok: true, reused: 2 });
   });
 
-  it("runs a single task, which the administrator can stop", async () => {
+  it("runs a single task of a user who has just logged in, which the administrator can stop", async () => {
+    const eve = await lab.user("eve");
     const run = (input) =>
-      ada.start(["conun", "job", "run", "--image", image, "--input", "-", "--", "sh", "-c", SCRIPT], { input });
+      eve.start(["conun", "job", "run", "--image", image, "--input", "-", "--", "sh", "-c", SCRIPT], { input });
     const quick = run("0 0\n");
     expect([await quick.ended, quick.out], quick.log).to.deep.equal([0, "slept 0\n"]);
+    expect(quick.log).not.to.contain("warning");
     const endless = run("3000 0\n");
     await lab.server.run(`conun job cancel ${await jobOf(endless)} --now --yes`);
     expect(await endless.ended).not.to.equal(0);

@@ -97,7 +97,7 @@ export class ScheduledProgram implements Disposable {
       },
     );
     const { terms, program } = await this.#described;
-    this.#requireAllowed(task, { terms, program });
+    await this.#requireAllowed(task, { terms, program });
     const source = {
       job: name,
       requester: `user ${user}`,
@@ -111,15 +111,16 @@ export class ScheduledProgram implements Disposable {
     return { terms, executable: await this.#executable };
   }
 
-  #requireAllowed(task: MachineTask, { terms, program }: Described): void {
+  async #requireAllowed(task: MachineTask, { terms, program }: Described): Promise<void> {
     const { containers, directory } = this.#parts;
     const { job, threads, memoryMib, seconds } = task;
     // A mount can fail, and an owner can change a rule, while a job runs.
     const resources = `${threads} ${memoryMib} ${seconds} ${Math.floor(steadyNow() / 1000)}`;
     if (this.#allowed.get(job) === resources) return;
-    const accounts = directory.current?.users.find(({ name }) => name === job.user)?.accounts ?? [];
-    if (!accounts.some((account) => account.toLowerCase() === terms.requester.toLowerCase()))
-      throw new Error("The account that is to own the job's files is not one of its user's.");
+    // The user may have logged in since the directory was read.
+    if (directory.userOf(terms.requester)?.name !== job.user) await directory.refresh();
+    const { name, accounts = [] } = directory.userOf(terms.requester) ?? {};
+    if (name !== job.user) throw new Error("The account that is to own the job's files is not one of its user's.");
     const refusal = containers.refusalOfScheduled({ accounts, program, threads, limits: limitsOf(task, terms) });
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     this.#allowed.set(job, resources);

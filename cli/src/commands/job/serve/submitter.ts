@@ -72,6 +72,6 @@ export class Submitter implements AsyncDisposable {
   };
 }
 
-/** The scheduler makes no checks. Placeholders can ask for mounts, which it does not offer either. */
+/** The scheduler makes no checks. Placeholders can change a program after its eligibility was judged. */
 const isForMarket = ({ check, ...options }: MapArguments["options"] & CommandOptions): boolean =>
   check !== 0 || isForOneJob(options) || options.compare !== undefined || options.placeholders !== false;
