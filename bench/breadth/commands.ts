@@ -86,11 +86,8 @@ export async function importRows(context: BenchContext): Promise<Row[]> {
       const user = await lab.user("student");
       await copyFile(at("bench", "breadth", "fit.py"), join(user.folder, "fit.py"));
       await writeFile(join(user.folder, "slopes.txt"), `${numberLines(FITS)}\n`);
-      const map = [
-        ["fit.py", "--native", "--lines", "slopes.txt"],
-        ["--", "{}"],
-      ] as const;
-      const peer = `xargs -P 2 -n 1 "${python}" fit.py < slopes.txt`;
+      const map = [["fit.py", "--native", "--lines", "slopes.txt"], []] as const;
+      const peer = `xargs -P 2 -I N sh -c 'echo N | "$0" fit.py' "${python}" < slopes.txt`;
       return await compare(context, user, { name: "imports", goal: 0.08, tasks: FITS, map, peer });
     },
     LAB,

@@ -3,11 +3,9 @@
 # ///
 """Fits a line through a few points. Nearly all its time goes into its imports."""
 
-import sys
-
 import pandas
 from sklearn.linear_model import LinearRegression
 
-slope = int(sys.argv[1])
+slope = int(input())
 points = pandas.DataFrame({"x": range(10), "y": [slope * x for x in range(10)]})
 print(round(LinearRegression().fit(points[["x"]], points["y"]).coef_[0]))
