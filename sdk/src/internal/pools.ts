@@ -55,12 +55,9 @@ export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd
 export {
   LOG_MESSAGE,
   type LoggedJob,
-  type LogPage,
-  type LogQuery,
   type LogUpload,
   logUploadSchema,
   SCHEDULER_LOGS_PATH,
-  type StoredLogChunk,
   scheduledLogsOf,
   sendLogs,
   signerOfLogs,
