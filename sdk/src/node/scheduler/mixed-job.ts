@@ -15,6 +15,8 @@ import { ScheduledJob, type ScheduledJobParts } from "./scheduled-job.ts";
 import type { Work } from "./task-terms.ts";
 
 interface MixedJobParts extends Pick<ScheduledJobParts, "client" | "validator"> {
+  /** What lists call the job. */
+  readonly name: string;
   readonly onWarning: (text: string) => void;
   /** Gets what has cancelled the whole job. */
   readonly onFailure: (error: unknown) => void;
@@ -102,10 +104,10 @@ export class MixedJob implements AsyncDisposable {
   }
 
   #start({ publish: _, ...program }: LoadedProgram): ScheduledJob {
-    const { client, validator, onWarning, onFailure } = this.#parts;
+    const { client, validator, name, onWarning, onFailure } = this.#parts;
     const { signal } = this.#cancelled;
     const onResult = async (result: StreamResult): Promise<void> => this.#waiting.get(result.index)?.resolve(result);
-    const job = new ScheduledJob({ client, validator, program, options: { onWarning, signal }, onResult });
+    const job = new ScheduledJob({ client, validator, program, options: { name, onWarning, signal }, onResult });
     job.done.catch((error: unknown) => {
       if (!signal.aborted) onFailure(error);
       for (const { reject } of this.#waiting.values()) reject(error);

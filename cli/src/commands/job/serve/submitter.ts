@@ -48,6 +48,7 @@ export class Submitter implements AsyncDisposable {
     if (!isSchedulable(traits, chosen)) return undefined;
     this.#job ??= new MixedJob({
       validator,
+      name: "snakemake",
       client: conun.client,
       onWarning: warnOnce(this.#parts.context),
       onFailure,
