@@ -35,7 +35,8 @@ class Streams(WithJobs):
         def draw(generator):
             return generator.random()
 
-        with executor(native=True, budget=50, seed=1) as pool:
+        # One kept process would serve both functions.
+        with executor(native=True, budget=50, seed=1, max_tasks_per_child=1) as pool:
             self.assertEqual([pool.submit(abs, x).result() for x in (-1, -2)], [1, 2])
             self.assertEqual(pool.submit(draw, random.Random(1)).result(), random.Random(1).random())
             self.gather_until_shutdown()
