@@ -5,7 +5,7 @@ import { LeftCheckpoints } from "@conun/sdk/internal/node";
 import type { Context } from "../../../globals.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import type { Row } from "../../../output/output.ts";
-import { readRecord, updateRecord } from "../record/record.ts";
+import { type JobRecord, readRecord, updateRecord } from "../record/record.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
 import { type Coverage, coverageOf, missingOthers } from "./coverage.ts";
 import { earlierText } from "./earlier.ts";
@@ -48,6 +48,15 @@ export interface Delivered {
   readonly failed: ConunError | undefined;
 }
 
+/** What was known when the folder was opened. */
+interface Opened {
+  readonly folder: ResultsFolder;
+  readonly recorder: Recorder | undefined;
+  readonly coverage: Coverage;
+  /** The samples are those of the folder's latest job. */
+  readonly record: Pick<JobRecord, "names" | "samples" | "seed">;
+}
+
 export class Delivery implements AsyncDisposable {
   readonly folder: ResultsFolder;
   readonly recorder: Recorder | undefined;
@@ -56,19 +65,16 @@ export class Delivery implements AsyncDisposable {
   readonly #checkpoints = new LeftCheckpoints();
   readonly #told = new Set<string | undefined>();
   readonly #coverage: Coverage;
+  readonly #record: Opened["record"];
   #samples: SampleList = {};
 
-  private constructor(
-    folder: ResultsFolder,
-    recorder: Recorder | undefined,
-    job: DeliveredJob,
-    options: DeliveryOptions,
-  ) {
+  private constructor({ folder, recorder, coverage, record }: Opened, job: DeliveredJob, options: DeliveryOptions) {
     this.folder = folder;
     this.recorder = recorder;
     this.#job = job;
     this.#options = options;
-    this.#coverage = coverageOf(folder.path, job.id, job.tasks, recorder);
+    this.#coverage = coverage;
+    this.#record = record;
   }
 
   /** Throws as {@link ResultsFolder.openRecorder} and {@link coverageOf}. */
@@ -78,15 +84,16 @@ export class Delivery implements AsyncDisposable {
     await using stack = new AsyncDisposableStack();
     const opening = folder.openRecorder(job.id, job.tasks, { keepsEdits, earlier, signal });
     const recorder = stack.use(await opening.catch((error: unknown) => Promise.reject(job.explain(error))));
-    const delivery = new Delivery(folder, recorder, job, options);
-    const { warning } = delivery.#coverage;
-    if (warning !== undefined && !isEarlier) out.note(`warning: ${warning}`);
+    const coverage = coverageOf(folder.path, job.id, job.tasks, recorder);
+    if (coverage.warning !== undefined && !isEarlier) out.note(`warning: ${coverage.warning}`);
+    const own = await readRecord(job.id);
+    const { samples } = coverage.latest === job.id ? own : await readRecord(coverage.latest);
     stack.move();
-    return delivery;
+    return new Delivery({ folder, recorder, coverage, record: { ...own, samples } }, job, options);
   }
 
   async openWriter(): Promise<ResultWriter> {
-    const { names } = await readRecord(this.#job.id);
+    const { names } = this.#record;
     if (names !== undefined) await requireOwnIndex(this.folder.path);
     return this.folder.openWriter(this.#job.tasks, names, this.recorder);
   }
@@ -116,7 +123,7 @@ export class Delivery implements AsyncDisposable {
       notes.push(
         (await writeTable(latest, writer)) ?? (mayJoin ? await joinHint(this.#job.id, folder.path) : undefined),
       );
-    this.#samples = await folder.writeSamples((await readRecord(latest)).samples, writer);
+    this.#samples = await folder.writeSamples(this.#record.samples, writer);
     for (const note of notes) {
       if (note !== undefined && !this.#told.has(note)) out.note(note);
       this.#told.add(note);
@@ -142,7 +149,7 @@ export class Delivery implements AsyncDisposable {
     const { id: jobId } = this.#job;
     const { path: out } = this.folder;
     const { latest, own, elsewhere } = this.#coverage;
-    const [{ seed }, { samples }] = await Promise.all([readRecord(jobId), readRecord(latest)]);
+    const { seed, samples } = this.#record;
     const { names, tasks } = writer;
     const reused = writer.reused.size;
     const { count: written, failed: failures } = writer.outcomes;
