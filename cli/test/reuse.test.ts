@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { appendFile, mkdir, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
+import { readTask, toTask } from "@conun/sdk/internal/request";
 import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { contentCid, deriveSeed } from "@conun/sdk/storage";
 import { expect } from "chai";
@@ -11,7 +12,7 @@ import { applyChange } from "../src/commands/job/record/folder-state.ts";
 import { ResultsFolder } from "../src/commands/job/results/folder.ts";
 import { inspect, removeResults } from "../src/commands/job/results/own-files.ts";
 import { Recorder } from "../src/commands/job/results/recorder.ts";
-import { programIdentity, readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
+import { programIdentity, taskKey } from "../src/commands/job/reuse/identity.ts";
 import { postedInputs } from "../src/commands/job/reuse/posted-inputs.ts";
 import { postedOf, selectTasks } from "../src/commands/job/reuse/select.ts";
 import { temporaryFolder } from "./lib/cli.ts";
@@ -67,10 +68,10 @@ describe("the tasks that a repeated map runs", () => {
   });
 
   it("are not uploaded if a file has changed since it was hashed", async () => {
-    const tasks = [{ key: taskKey(await readTask("old")), seedIndex: 0 }];
+    const tasks = [{ key: taskKey(await readTask(toTask("old"))), seedIndex: 0 }];
     const inputs = await postedInputs({ read: () => [new Blob(["new"])] }, tasks, "program", undefined);
     const [input] = await Array.fromAsync(inputs.read());
-    expect(await codeOf(readTask(input))).to.equal("INPUTS_UNREADABLE");
+    expect(await codeOf(readTask(toTask(input)))).to.equal("INPUTS_UNREADABLE");
   });
 });
 

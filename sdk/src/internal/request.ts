@@ -3,7 +3,7 @@ import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts"
 
 export { sameName } from "../requester/children/same.ts";
 export { ChallengeLimit } from "../requester/loop/challenge-limit.ts";
-export { toTask } from "../requester/plan/inputs.ts";
+export { readTask, toTask } from "../requester/plan/inputs.ts";
 export { chooseSeed, drawSeed, seedOfKey } from "../requester/plan/job-seed.ts";
 export {
   Posting,

@@ -8,6 +8,7 @@ import { lab } from "../extensions/requester.ts";
 import { getPoolWorkers, type PoolWorker } from "../pools/workers.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import type { ProgramId } from "../protocol/primitives.ts";
+import { readTask } from "../requester/plan/inputs.ts";
 import type { PublishedTask } from "../storage/publish/regions.ts";
 import { type AccountKey, stableAccountKeyOf } from "./account-key.ts";
 import { encryptBlob } from "./blobs.ts";
@@ -88,7 +89,7 @@ export class PrivatePosting {
     const cipher = await TaskCipher.of(this.#jobKey);
     let index = 0;
     for await (const task of tasks) {
-      yield await cipher.encryptInput(index++, inputRegion(typeof task === "function" ? await task() : task));
+      yield await cipher.encryptInput(index++, inputRegion(await readTask(task)));
     }
   }
 

@@ -1,9 +1,11 @@
 /** The key by which a pipeline file finds the jobs of its earlier runs. */
+
 import { createHash } from "node:crypto";
 import type { PipelineStep } from "@conun/sdk";
+import { readTask, toTask } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import type { MapInputs } from "../job/inputs/inputs.ts";
-import { digestOf, readTask } from "../job/reuse/identity.ts";
+import { digestOf } from "../job/reuse/identity.ts";
 
 export type KeyFinder = (conun: Pick<Conun, "pipelineJobs">, steps: readonly PipelineStep[]) => Promise<string>;
 
@@ -19,7 +21,7 @@ export async function keyFinder(given: string, inputs: MapInputs, signal: AbortS
   let index = 0;
   for await (const input of inputs.read()) {
     signal.throwIfAborted();
-    const { args, seed, stdin } = await readTask(input);
+    const { args, seed, stdin } = await readTask(toTask(input));
     content.update(digestOf([inputs.files?.[index++], args, seed], stdin));
   }
   const byContent = keyWith(content.digest("hex"));

@@ -3,7 +3,7 @@ import { holdFiles } from "../../files/holds.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
-import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
+import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
@@ -36,10 +36,7 @@ const isEnclosable = (files: readonly StoredFile[]): boolean =>
   files.length <= ENCLOSED.files && totalSize(files) <= ENCLOSED.bytes;
 
 async function firstTask(inputs: TaskInputs, name: string): Promise<TaskInput> {
-  for await (const input of inputs) {
-    const task = toTask(input, name);
-    return typeof task === "function" ? task() : task;
-  }
+  for await (const input of inputs) return readTask(toTask(input, name));
   throw new TypeError("There is no task to add.");
 }
 

@@ -9,7 +9,7 @@ import { holdFiles } from "../../files/holds.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
-import { type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
+import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { resolveOptions } from "../../requester/plan/resolve.ts";
@@ -115,8 +115,7 @@ export class ScheduledJob {
       await upload(this.#receiver.storage, signal);
       await holdFiles(client, this.#receiver.storage, { jobId: this.id, until: keptUntil() }, files(), signal);
       for await (const input of inputs) {
-        const task = toTask(input, program.name);
-        const index = await this.#submit(session, number++, typeof task === "function" ? await task() : task);
+        const index = await this.#submit(session, number++, await readTask(toTask(input, program.name)));
         while (index - session.accepted > MAX_UNACCEPTED && !signal.aborted) {
           await new Promise<void>((resolve) => {
             this.#onAccepted = resolve;

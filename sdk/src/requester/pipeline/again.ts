@@ -8,7 +8,7 @@ import type { TaskResult } from "../../storage/codec/outputs-bundle.ts";
 import { againKey } from "../children/keys.ts";
 import { sameSettings } from "../children/same.ts";
 import type { Job } from "../job.ts";
-import { seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
+import { readTask, seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
 import { seedingOf } from "../submit/key.ts";
 import type { Candidate } from "../track/outputs.ts";
 import { bringBack, goneBatches, type Reach } from "./gone.ts";
@@ -174,7 +174,7 @@ async function inputsOf(
       const [first = Number.POSITIVE_INFINITY, end = 0] = spans[at] ?? [];
       if (index >= first) {
         const task = seeded(toTask(input, program), index, found ?? step.seed);
-        yield typeof task === "function" ? await task() : task;
+        yield await readTask(task);
         if (index + 1 === end) at++;
       }
       index++;

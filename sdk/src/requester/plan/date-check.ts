@@ -13,7 +13,7 @@ import type { EstimateOptions } from "../options.ts";
 import { seedsFromFixedClock } from "./clock-seed.ts";
 import { followsDate, type RunAt } from "./date-use.ts";
 import { type Eras, erasAt, isSameOutcome } from "./dated-outputs.ts";
-import type { InputSizes, SizedTask } from "./inputs.ts";
+import { type InputSizes, readTask, type SizedTask } from "./inputs.ts";
 import { type Measuring, PYTHON_CLIENT } from "./measuring.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
@@ -163,7 +163,7 @@ class DateCheck implements Measurer {
     start: number,
     otherSeed?: Uint8Array,
   ): Promise<TaskResult | undefined> {
-    const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
+    const { stdin, args = [], seed = taskSeed(index) } = await readTask(task);
     const region = withClockStart(inputRegion({ stdin, args, seed: otherSeed ?? seed }), start);
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };

@@ -67,6 +67,9 @@ export function toTask(input: TaskInput, program?: string): PublishedTask {
   return async () => ({ stdin: new Uint8Array(await stdin.arrayBuffer()), ...rest });
 }
 
+/** The contents of a task, which may have to be read first. */
+export const readTask = async (task: PublishedTask): Promise<Task> => (typeof task === "function" ? task() : task);
+
 /** A task with the seed that it has at an index of a job. */
 export function seeded(
   task: PublishedTask,

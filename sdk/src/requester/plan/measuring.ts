@@ -10,7 +10,7 @@ import type { Measurement, Trial, TriedTask } from "../local/measure.ts";
 import { blocksPage, type TaskRuntime, THREAD_RUNTIME } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../local/short-run.ts";
 import type { EstimateOptions } from "../options.ts";
-import type { InputSizes, SizedTask } from "./inputs.ts";
+import { type InputSizes, readTask, type SizedTask } from "./inputs.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
 import { mean, timingOfSamples } from "./start-up.ts";
@@ -239,7 +239,7 @@ export class Measuring {
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
   async run({ index, task }: SizedTask, steps: bigint, isProbe = false): Promise<Ended | undefined> {
     const executable = await new WasmRuntime(this.#runtime).load(this.#program.bytes);
-    const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
+    const { stdin, args = [], seed = taskSeed(index) } = await readTask(task);
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
     const run = { region: inputRegion({ stdin, args, seed }), limits, isProbe, signal: this.#signal };

@@ -21,7 +21,7 @@ import type { Storages } from "../../storage/storages.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
-import { type TaskInputs, toTask } from "../plan/inputs.ts";
+import { readTask, type TaskInputs, toTask } from "../plan/inputs.ts";
 import { seedOfKey } from "../plan/job-seed.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { isSameProgram } from "../plan/segments.ts";
@@ -188,8 +188,7 @@ export async function seedingOf(
   for await (const input of inputs) {
     signal?.throwIfAborted();
     if (added + tasks.length === taskCount) return undefined;
-    const task = toTask(input);
-    const read = typeof task === "function" ? await task() : task;
+    const read = await readTask(toTask(input));
     bytes += read.stdin.length;
     if (tasks.push(read) === HASHED_AT_ONCE || bytes >= HASHED_BYTES) await flush();
   }

@@ -1,6 +1,6 @@
 /** Decides whether the calls of a scheduled job may share tasks. */
 
-import { toTask } from "@conun/sdk/internal/request";
+import { readTask, toTask } from "@conun/sdk/internal/request";
 import type { TaskInput } from "@conun/vm";
 import type { AppendOptions } from "../append.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
@@ -22,9 +22,6 @@ export async function callsToBundle(
   const isSmall = inputs.bytes !== undefined && inputs.bytes <= MAX_HELD_BYTES;
   if (!isExecutor || !options.ownProcess || !isSmall || sendsFiles(inputs, options)) return undefined;
   const calls: TaskInput[] = [];
-  for await (const input of inputs.read()) {
-    const task = toTask(input, program);
-    calls.push(typeof task === "function" ? await task() : task);
-  }
+  for await (const input of inputs.read()) calls.push(await readTask(toTask(input, program)));
   return calls;
 }

@@ -2,8 +2,7 @@
 
 import { createHash } from "node:crypto";
 import type { LoadedProgram } from "@conun/sdk";
-import type { TaskInput } from "@conun/sdk/internal";
-import { identifyingForm, toTask } from "@conun/sdk/internal/request";
+import { identifyingForm } from "@conun/sdk/internal/request";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { deriveSeed } from "@conun/sdk/storage";
 import type { TaskInput as Task } from "@conun/vm";
@@ -39,11 +38,6 @@ export const withoutProcessors = (identity: string): string => identity.replace(
 export function withProcessors(identity: string, program: Uint8Array): string {
   const { threads, gpus } = decodeContainerProgram(program);
   return `${withoutProcessors(identity)} ${threads} ${gpus}`;
-}
-
-export async function readTask(input: TaskInput): Promise<Task> {
-  const task = toTask(input);
-  return typeof task === "function" ? task() : task;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The selected tasks of a map, as the inputs of a job. */
 
 import type { TaskInput } from "@conun/sdk/internal";
+import { readTask, toTask } from "@conun/sdk/internal/request";
 import { ChunkPlan, deriveSeed } from "@conun/sdk/storage";
 import type { Hex } from "@conun/vm";
 import { cliError } from "../../../errors.ts";
@@ -8,7 +9,7 @@ import { taskOf } from "../inputs/common-arguments.ts";
 import { type MapInputs, sizeOf } from "../inputs/inputs.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import type { JobOptions } from "../options.ts";
-import { digestOf, readTask, taskKey } from "./identity.ts";
+import { digestOf, taskKey } from "./identity.ts";
 import type { SelectedTask } from "./select.ts";
 
 /**
@@ -42,7 +43,7 @@ export async function postedInputs(
 
   const plan = new ChunkPlan();
   for await (const [input, task] of select(all.read())) {
-    const content = await readTask(input);
+    const content = await readTask(toTask(input));
     seeds.set(task, content.seed ?? deriveSeed(content, task.seedIndex, jobSeed));
     plan.add(sizeOf(input, Buffer.byteLength(name) + 1));
   }
@@ -64,7 +65,7 @@ async function verified(
   const task = taskOf(input);
   const { stdin, seed = derivedSeed } = task;
   const check = async (content: typeof stdin): Promise<void> => {
-    if (taskKey(await readTask({ ...task, stdin: content }), jobSeed) !== key) throw changed();
+    if (taskKey(await readTask(toTask({ ...task, stdin: content })), jobSeed) !== key) throw changed();
   };
   if (typeof stdin !== "object" || stdin instanceof Uint8Array) {
     await check(stdin);

@@ -3,6 +3,7 @@
 import { join, relative, resolve } from "node:path";
 import type { LoadedProgram } from "@conun/sdk";
 import { mapAtOnce } from "@conun/sdk/internal/node";
+import { readTask, toTask } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -33,7 +34,7 @@ import { isEditedTable } from "../results/table-file.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
 import { planClearance } from "./clearance.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
-import { digestOf, programIdentity, readTask, taskKey, withoutProcessors } from "./identity.ts";
+import { digestOf, programIdentity, taskKey, withoutProcessors } from "./identity.ts";
 import { keepResultsOfLostJob } from "./lost-job.ts";
 import { sameProgramTest } from "./same-program.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
@@ -117,7 +118,7 @@ async function wantedTasks(inputs: MapInputs, seed: Seed, signal: AbortSignal): 
     tasks.push({
       name: resultName(tasks.length, inputs.count, input),
       input,
-      key: taskKey(await readTask(task), seed),
+      key: taskKey(await readTask(toTask(task)), seed),
     });
   }
   return tasks;
