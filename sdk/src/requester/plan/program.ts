@@ -43,6 +43,9 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
 /** What a program is called that came without a name. */
 export const UNNAMED = "program";
 
+/** The ids of the bytes that were loaded. A copy of a loaded program may have been given other bytes. */
+const loadedIds = new WeakMap<Uint8Array, ProgramId>();
+
 /**
  * Reads a program and pins it. One that was loaded already is given back.
  *
@@ -55,7 +58,12 @@ export async function loadProgram(
   signal?: AbortSignal,
 ): Promise<LoadedProgram> {
   if (isLoaded(program)) return program;
-  const { bytes, name, publish } = await bytesOf(program, loader, signal);
+  const loaded = await describe(await bytesOf(program, loader, signal));
+  loadedIds.set(loaded.bytes, loaded.id);
+  return loaded;
+}
+
+async function describe({ bytes, name, publish }: NamedProgram): Promise<LoadedProgram> {
   const { id, ...described } = describeProgram(bytes);
   if (id !== undefined) return { ...described, bytes, id, name, ...(publish && { publish }) };
   const pinned = await pinAnew(bytes).catch((error: unknown) => {
@@ -65,7 +73,10 @@ export async function loadProgram(
   return { ...described, bytes, pinned, id: pinned.id, name };
 }
 
-const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "traits" in program;
+function isLoaded(program: Program): program is LoadedProgram {
+  const { traits, bytes, id } = program as LoadedProgram;
+  return traits !== undefined && id !== undefined && loadedIds.get(bytes) === id;
+}
 
 async function bytesOf(
   program: Program,
