@@ -96,11 +96,6 @@ export const cliErrors = {
     what: "No storage service has the revealed results, so they cannot be spot-checked.",
     hint: "Recompute all of them (`--share 1`) to check the result root.",
   },
-  RESULTS_UNVERIFIED: {
-    exit: exitCode.verification,
-    what: "Two members of a pool gave different results, and there was no third opinion.",
-    hint: "Do not rely on these results. Add a member to the pool or install Podman here, and run `conun job get JOB --out FOLDER` to replace them. If only rounding differs, raise --tolerance.",
-  },
   COMPARE_FAILED: {
     exit: exitCode.usage,
     what: "The script of --compare failed, or took more than ten minutes.",

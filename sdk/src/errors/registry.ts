@@ -86,6 +86,10 @@ export const sdkErrors = {
     ],
   }),
   ...errorTable(exitCode.verification, {
+    RESULTS_UNVERIFIED: [
+      "Two members of a pool gave different results, and there was no third opinion.",
+      "Do not rely on these results. Add a member to the pool or install Podman here, and run `conun job get JOB --out FOLDER` to replace them. If only rounding differs, raise --tolerance.",
+    ],
     ENVELOPE_INVALID: [
       "A private job's envelope is malformed or belongs to another job, or the job names a resolver or no pool.",
       "Workers refuse such a job. Post it again, without changing the specification that was prepared.",

@@ -1,9 +1,8 @@
 /** How a job's guarantee and the verdicts of its spot checks are shown. */
 
-import type { Guarantee, JobSpec, RunSummary } from "@conun/sdk";
+import { failure, type Guarantee, type JobSpec, type RunSummary } from "@conun/sdk";
 import type { Names } from "@conun/sdk/internal/status";
 import { decodeExtension } from "@conun/sdk/protocol";
-import { cliError } from "../../../errors.ts";
 import { getCommandText } from "../job-id.ts";
 
 type Spec = Pick<JobSpec, "extension">;
@@ -51,5 +50,5 @@ export function disputedFailure(
     disputed?.suspects.length === 0
       ? `If you trust the pool, run ${getCommandText(jobId, out)} with --check 0.`
       : `Do not rely on these results. Once a third opinion is available, run ${getCommandText(jobId, out)}.`;
-  return disputed && cliError("RESULTS_UNVERIFIED", disputed.message, { hint, details });
+  return disputed && failure("RESULTS_UNVERIFIED", disputed.message, { hint, details });
 }

@@ -1,9 +1,8 @@
 /** Receives the result of a job of one task, over any number of attempts. */
 import { createHash } from "node:crypto";
-import { type Job, progressOf, type TaskResult } from "@conun/sdk";
+import { failure, type Job, progressOf, type TaskResult } from "@conun/sdk";
 import { isAllRevealed, mayBeLeased } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
-import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { survivingOutages } from "../../../outages.ts";
 import { disputedFailure } from "../results/guarantee.ts";
@@ -39,7 +38,7 @@ export class Receiver implements Followed {
     return isAllRevealed(progressOf(await this.#parts.job.state({ signal }), Number.NEGATIVE_INFINITY));
   }
 
-  /** @throws As `job get`; CliError RESULTS_UNVERIFIED if the chain has another result than the delivered one. */
+  /** @throws As `job get`; ConunError RESULTS_UNVERIFIED if the chain has another result than the delivered one. */
   follow(signal: AbortSignal): Promise<void> {
     return survivingOutages((context) => this.#follow(context))({ ...this.#parts.context, signal });
   }
@@ -64,7 +63,7 @@ export class Receiver implements Followed {
     if (last === undefined) throw await job.unsolved(1, { signal });
     if (this.#delivered !== undefined && this.#delivered !== digestOf(last)) {
       const message = `The chain records another result for job ${job.id} than the streamed one that was delivered.`;
-      throw cliError("RESULTS_UNVERIFIED", message, { hint: "Do not rely on it, or on what was computed from it." });
+      throw failure("RESULTS_UNVERIFIED", message, { hint: "Do not rely on it, or on what was computed from it." });
     }
     const disputed = disputedFailure(job.id, summary);
     if (disputed !== undefined) throw disputed;
