@@ -1,6 +1,6 @@
 // Programs and image layers of private jobs, encrypted as streams in constant memory.
 import type { Hex } from "@conun/vm";
-import { toBytes } from "@conun/vm/internal";
+import { concat, toBytes } from "@conun/vm/internal";
 import { LEAF_BYTES } from "../storage/cid.ts";
 import { storageError } from "../storage/errors.ts";
 import { CIPHER_OVERHEAD_BYTES, Cipher, paddedLength } from "./cipher.ts";
@@ -56,6 +56,13 @@ export async function* decryptBlob({ key, size }: BlobKey, source: Source, first
     const left = size - index++ * CHUNK_BYTES;
     if (left > 0) yield plain.subarray(0, left);
   }
+}
+
+/** All that {@link encryptBlob} or {@link decryptBlob} gives, in memory. */
+export async function wholeOf(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const pieces: Uint8Array[] = [];
+  for await (const piece of stream) pieces.push(piece);
+  return concat(pieces);
 }
 
 /** A source of exactly `total` bytes, in chunks of `length` but for the last. */

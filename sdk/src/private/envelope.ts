@@ -98,7 +98,8 @@ export async function openEnvelope(job: BoundJob, envelope: string, key: Account
   );
 }
 
-function encryptTo(publicKeys: readonly string[], content: Uint8Array): Promise<Uint8Array> {
+/** An age file for these recipients. */
+export function encryptTo(publicKeys: readonly string[], content: Uint8Array): Promise<Uint8Array> {
   const encrypter = new Encrypter();
   for (const publicKey of publicKeys) encrypter.addRecipient(publicKey);
   return encrypter.encrypt(content);

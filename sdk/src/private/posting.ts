@@ -1,7 +1,6 @@
 // Encrypts a job before it is stored.
 
 import { type Hex, inputRegion, toHex } from "@conun/vm";
-import { concat } from "@conun/vm/internal";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { lab } from "../extensions/requester.ts";
@@ -11,7 +10,7 @@ import type { ProgramId } from "../protocol/primitives.ts";
 import { readTask } from "../requester/plan/inputs.ts";
 import type { PublishedTask } from "../storage/publish/regions.ts";
 import { type AccountKey, stableAccountKeyOf } from "./account-key.ts";
-import { encryptBlob } from "./blobs.ts";
+import { encryptBlob, wholeOf } from "./blobs.ts";
 import { boundJob, createEnvelope, isPublicKey, type JobLabels, type JobSecrets } from "./envelope.ts";
 import { privateProgramId } from "./private-job.ts";
 import { TaskCipher } from "./tasks.ts";
@@ -54,6 +53,16 @@ export async function getJobReaders(client: Client, pool: number, signal?: Abort
   return readers;
 }
 
+/** The same account and program give the same key and bytes. */
+export async function encryptProgram(
+  account: AccountKey,
+  bytes: Uint8Array,
+): Promise<{ readonly key: Hex; readonly encrypted: Uint8Array }> {
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>));
+  const key = await account.blobKey(`sha256:${toHex(digest).slice(2)}`);
+  return { key, encrypted: await wholeOf(encryptBlob({ key, size: bytes.length }, [bytes])) };
+}
+
 /** The keys of one private job that is being stored. */
 export class PrivatePosting {
   readonly readers: readonly JobReader[];
@@ -76,12 +85,9 @@ export class PrivatePosting {
 
   /** The program as it is stored and named on chain. Both repeat when the same account posts the same program. */
   async encryptProgram({ bytes, id }: ProgramCode): Promise<ProgramCode> {
-    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>));
-    const key = await this.#account.blobKey(`sha256:${toHex(digest).slice(2)}`);
+    const { key, encrypted } = await encryptProgram(this.#account, bytes);
     this.#program = { id, key, size: bytes.length };
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of encryptBlob(this.#program, [bytes])) chunks.push(chunk);
-    return { bytes: concat(chunks), id: await privateProgramId(key) };
+    return { bytes: encrypted, id: await privateProgramId(key) };
   }
 
   /** @param tasks All of the job's, in order, each with its seed. */

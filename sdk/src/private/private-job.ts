@@ -1,5 +1,5 @@
 import { type Hex, type ProgramId, toHex } from "@conun/vm";
-import { concat, toBytes } from "@conun/vm/internal";
+import { toBytes } from "@conun/vm/internal";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { decodeExtension } from "../protocol/extension.ts";
@@ -9,7 +9,7 @@ import type { JobManifest } from "../storage/codec/manifest.ts";
 import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
 import type { InputsReader } from "../storage/read/inputs.ts";
 import { accountKeyOf } from "./account-key.ts";
-import { decryptBlob } from "./blobs.ts";
+import { decryptBlob, wholeOf } from "./blobs.ts";
 import { deriveKey } from "./cipher.ts";
 import { boundJob, type JobLabels, type JobSecrets, openEnvelope } from "./envelope.ts";
 import { PRIVATE_PROGRAM_PREFIX, RESULT_OVERHEAD_BYTES, taskLimitsOf } from "./spec.ts";
@@ -66,9 +66,7 @@ export class PrivateJob {
 
   /** The program as its author wrote it. Compare its id with that of {@link plainSpec}. Throws `STORAGE_CORRUPT`. */
   async decryptProgram(stored: Uint8Array): Promise<Uint8Array> {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of decryptBlob(this.#secrets.program, [stored])) pieces.push(piece);
-    return concat(pieces);
+    return wholeOf(decryptBlob(this.#secrets.program, [stored]));
   }
 
   /** The input region inside a stored one. Throws StorageError `STORAGE_CORRUPT`. */

@@ -5,7 +5,7 @@ import { min } from "../protocol/amounts.ts";
 import type { TaskLimits } from "../protocol/market.ts";
 import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
 import { storageError } from "../storage/errors.ts";
-import { CIPHER_OVERHEAD_BYTES, Cipher, paddedLength } from "./cipher.ts";
+import { CIPHER_OVERHEAD_BYTES, Cipher, type Context, paddedLength } from "./cipher.ts";
 import { RESULT_OVERHEAD_BYTES, roundSteps } from "./spec.ts";
 
 const LENGTH_BYTES = 4;
@@ -26,22 +26,30 @@ export class TaskCipher {
     return new TaskCipher(await Cipher.of(toBytes(jobKey)));
   }
 
+  /** @internal Pads the bytes, so that their exact length stays secret. */
+  encrypt(context: Context, bytes: Uint8Array): Promise<Uint8Array> {
+    const header = new Uint8Array(LENGTH_BYTES);
+    viewOf(header).setUint32(0, bytes.length, true);
+    return this.#cipher.encrypt(context, [header, bytes], paddedLength(LENGTH_BYTES + bytes.length));
+  }
+
+  /** @internal Undefined unless {@link encrypt} has made the ciphertext for this context. */
+  async decrypt(context: Context, ciphertext: Uint8Array): Promise<Uint8Array | undefined> {
+    const plain = await this.#cipher.decrypt(context, ciphertext);
+    if (plain === undefined || plain.length < LENGTH_BYTES) return undefined;
+    const end = LENGTH_BYTES + viewOf(plain).getUint32(0, true);
+    return end <= plain.length ? plain.subarray(LENGTH_BYTES, end) : undefined;
+  }
+
   /** The task that is stored in place of an input region. */
   async encryptInput(index: number, region: Uint8Array): Promise<TaskInput> {
-    const header = new Uint8Array(LENGTH_BYTES);
-    viewOf(header).setUint32(0, region.length, true);
-    const length = paddedLength(LENGTH_BYTES + region.length);
-    const stdin = await this.#cipher.encrypt({ purpose: "input", index }, [header, region], length);
-    return { stdin, seed: taskSeed(index) };
+    return { stdin: await this.encrypt({ purpose: "input", index }, region), seed: taskSeed(index) };
   }
 
   /** The input region inside a stored one. @throws StorageError `STORAGE_CORRUPT` */
   async decryptInput(index: number, stored: Uint8Array): Promise<Uint8Array> {
-    const plain = await this.#cipher.decrypt({ purpose: "input", index }, stored.subarray(INPUT_HEADER_BYTES));
-    if (plain !== undefined && plain.length >= LENGTH_BYTES) {
-      const end = LENGTH_BYTES + viewOf(plain).getUint32(0, true);
-      if (end <= plain.length) return plain.subarray(LENGTH_BYTES, end);
-    }
+    const region = await this.decrypt({ purpose: "input", index }, stored.subarray(INPUT_HEADER_BYTES));
+    if (region !== undefined) return region;
     throw storageError("STORAGE_CORRUPT", `The input of task ${index} is not encrypted with the job's key.`);
   }
 
