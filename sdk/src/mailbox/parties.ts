@@ -25,6 +25,12 @@ export async function partiesOf(
   return { requester: spec.requester.toLowerCase(), pool: pool ?? 0 };
 }
 
+/** The pool whose workers run the tasks of a lab's scheduler; 0 if there is none. */
+export async function scheduledPool(client: Client, signal: AbortSignal): Promise<number> {
+  const directory = await getDirectory(client, { signal });
+  return (directory?.trusted && directory.pool?.id) || 0;
+}
+
 /** In lower case. */
 export async function operatorsOf(client: Client, signal: AbortSignal, pool: number): Promise<Set<string>> {
   const workers = pool === 0 ? [] : await getPoolWorkers(client, { pool, signal });

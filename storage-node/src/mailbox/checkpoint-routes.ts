@@ -22,8 +22,10 @@ function lastSegment({ req }: Call, schema: z.ZodMiniType<string>): string {
 }
 
 /** @returns The job's requester. */
-const admit = (c: Call, operator: string | undefined): Promise<string> =>
-  mailboxesOf(c).admit(jobIn(c), whole(c.req.query("block"), "block"), operator);
+function admit(c: Call, operator: string | undefined): Promise<string> {
+  const requester = /^0x[\da-f]{40}$/.exec(c.req.query("requester")?.toLowerCase() ?? "")?.[0];
+  return mailboxesOf(c).admit(jobIn(c), requester ?? whole(c.req.query("block"), "block"), operator);
+}
 
 const signerOf = ({ req }: Call, message: string): string | undefined =>
   signerOfMessage(message, req.header(SIGNATURE_HEADER) ?? "");

@@ -99,10 +99,16 @@ export class Mailboxes {
     return { ...answer, ...(this.copies.has(box.requester) && { hasCheckpoints: true }) };
   }
 
-  /** @returns The job's requester, if the operator is in its pool. Throws as {@link exchange}. */
-  async admit(jobId: string, postedBlock: number, operator: string | undefined): Promise<string> {
+  /**
+   * @param posting The job's block or, if a lab's scheduler has the job, its requester.
+   * @returns The job's requester, if the operator is in its pool. Throws as {@link exchange}.
+   */
+  async admit(jobId: string, posting: number | string, operator: string | undefined): Promise<string> {
     if (operator === undefined) throw notAMember();
-    const { pool, requester } = await this.#partiesOf(jobId, postedBlock);
+    const { pool, requester } =
+      typeof posting === "number"
+        ? await this.#partiesOf(jobId, posting)
+        : { pool: await this.#ask((chain, ...to) => chain.scheduledPool(...to)), requester: posting };
     if (!(await this.#isInPool(pool, operator))) throw notAMember();
     return requester;
   }

@@ -32,15 +32,20 @@ const listSchema = z.object({ copies: z.array(checkpointRecordSchema) });
 
 type Request = Omit<HttpRequest, "signal"> & { readonly signal: AbortSignal | undefined };
 
+/** A job of the market, or one of a lab's scheduler, of which the chain says nothing. */
+type CheckpointJob =
+  | (MailboxJob & { readonly postedBlock: number })
+  | { readonly id: string; readonly url: string; readonly requester: string };
+
 const keyOf = async (secret: string, id: string): Promise<Hex> =>
   toHex(await deriveKey(toBytes(secret as Hex), `checkpoint/${id}`));
 
 /** All methods throw StorageError. */
 export class CheckpointService {
-  readonly #job: MailboxJob & { readonly postedBlock: number };
+  readonly #job: CheckpointJob;
   readonly #operator: Signer;
 
-  constructor(job: MailboxJob & { readonly postedBlock: number }, operator: Signer) {
+  constructor(job: CheckpointJob, operator: Signer) {
     this.#job = job;
     this.#operator = operator;
   }
@@ -103,7 +108,7 @@ export class CheckpointService {
   }
 
   get #posting(): string {
-    return `block=${this.#job.postedBlock}`;
+    return "url" in this.#job ? `requester=${this.#job.requester}` : `block=${this.#job.postedBlock}`;
   }
 
   async #signed(message: string): Promise<Record<string, string>> {
@@ -111,7 +116,7 @@ export class CheckpointService {
   }
 
   #ask({ path, ...request }: Request, timeout: number = TIMEOUT_MS.other): Promise<Uint8Array> {
-    const [url = ""] = logServicesOf(this.#job);
+    const [url = ""] = "url" in this.#job ? [this.#job.url] : logServicesOf(this.#job);
     return within(url, timeout, request.signal, async (signal) =>
       readBytes(await send({ url }, { ...request, path: `v0/mailbox/${this.#job.id}/${path}`, signal }), partBytes),
     );

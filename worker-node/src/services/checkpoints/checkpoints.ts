@@ -1,8 +1,7 @@
-import { describeError } from "@conun/sdk";
-import type { Executable, Execution } from "@conun/sdk/internal";
+import type { Executable, Executed, Execution } from "@conun/sdk/internal";
 import { abortable, steadyNow } from "@conun/sdk/internal";
-import { type CheckpointService, checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
-import { loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
+import { checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
+import { continuesJob, loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";
@@ -13,17 +12,29 @@ import type { LabShared } from "../directory-watch.ts";
 import { isCheck } from "../leases/leasable.ts";
 import type { Service } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
-import { StoredCheckpoint } from "./stored-checkpoint.ts";
+import { StoredCheckpoint, type StoredCheckpointParts } from "./stored-checkpoint.ts";
 
 /** Other machines take a paused task over after this time, even if its last copy has not reached storage. */
 const HAND_OVER_MS = 120_000;
 const FRESH_MS = 60_000;
-const FREE_MS = 30_000;
 
 interface CheckpointsParts extends Pick<LabShared, "client" | "directory" | "gate" | "log" | "signal"> {
   readonly containers: Pick<Containers, "askToSave" | "isPausing">;
   /** Whether a job's mailbox has copies of its requester's tasks; undefined if it has not said. */
   readonly hasAny: (job: JobView) => boolean | undefined;
+}
+
+/** A task of the lab's scheduler. */
+interface ScheduledPlace {
+  readonly job: { readonly id: string; readonly url: string; readonly requester: string };
+  readonly task: number;
+  /** Whether storage may have a copy of it. */
+  readonly isRepeated: boolean;
+}
+
+interface Place extends Pick<StoredCheckpointParts, "continues" | "hasAny" | "task"> {
+  readonly job: JobView | ScheduledPlace["job"];
+  readonly pool: number;
 }
 
 interface Batch {
@@ -34,6 +45,7 @@ interface Batch {
 /** In a trusted lab, checkpoints go through storage, so that their tasks can move: docs/design/container-checkpoints.md. */
 export class Checkpoints extends Component<CheckpointsParts> implements Service {
   readonly #batches = new Map<Draft, Batch>();
+  readonly #scheduled = new Set<StoredCheckpoint>();
 
   /** The same tasks of a batch, with a place in storage for their checkpoints. A check starts from nothing. */
   attach(tasks: readonly Task[], draft: Draft, material: Material): readonly Task[] {
@@ -44,7 +56,9 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
     return tasks.map((task) => {
       const executable = task.executable ?? material.executable;
       const run: Executable["run"] = async (execution) => {
-        const checkpoints = this.#open(draft.job, pool, Number(task.index), execution);
+        const { job } = draft;
+        const origin = { continues: (id: string) => continuesJob(job.spec, id), hasAny: () => this.parts.hasAny(job) };
+        const checkpoints = this.#open({ job, pool, task: Number(task.index), ...origin }, execution);
         batch.tasks.push(checkpoints);
         const result = await executable.run({ ...execution, checkpoints });
         void checkpoints.end();
@@ -53,6 +67,25 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
       };
       return { ...task, executable: { ...executable, run } };
     });
+  }
+
+  /** Runs a scheduled task with a place in storage for its checkpoints. @param onOpen Gets that place first. */
+  async runScheduled(
+    { isRepeated, ...place }: ScheduledPlace,
+    { run }: Executable,
+    execution: Execution,
+    onOpen: (checkpoints: StoredCheckpoint) => void,
+  ): Promise<Executed> {
+    const pool = this.parts.directory.current?.pool?.id ?? 0;
+    const checkpoints = this.#open({ ...place, pool, continues: () => false, hasAny: () => isRepeated }, execution);
+    this.#scheduled.add(checkpoints);
+    onOpen(checkpoints);
+    try {
+      return await run({ ...execution, checkpoints });
+    } finally {
+      this.#scheduled.delete(checkpoints);
+      void checkpoints.end();
+    }
   }
 
   /** Whether another machine would continue a batch from a checkpoint. */
@@ -75,26 +108,30 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
 
   /** Whether a paused batch is about to have a newer copy in storage. */
   isHandingOver(draft: Draft): boolean {
-    const { containers, gate } = this.parts;
-    if (gate.standsMs > HAND_OVER_MS || !this.#batches.has(draft)) return false;
-    return containers.isPausing || this.#tasksOf(draft).some(({ isBehind }) => isBehind);
+    return this.#batches.has(draft) && this.#expectsCopy(this.#tasksOf(draft));
+  }
+
+  /** The same for any scheduled task. */
+  get isHandingOverScheduled(): boolean {
+    return this.#scheduled.size > 0 && this.#expectsCopy([...this.#scheduled]);
   }
 
   round(): void {
     const isPaused = this.parts.gate.hold !== undefined;
+    for (const task of this.#scheduled) task.uploadIfDue(isPaused);
     for (const [draft, { tasks, succeeded }] of this.#batches) {
       for (const task of tasks) task.uploadIfDue(isPaused || draft.stage === "failed");
       if (draft.stage !== "ended") continue;
       this.#batches.delete(draft);
       // Until a result is on chain, another machine may have to finish its task again.
-      if (draft.failure === undefined) for (const task of succeeded) void this.#free(draft.job, task);
+      if (draft.failure === undefined) for (const task of succeeded) void task.free();
     }
   }
 
   /** Before this machine gives its tasks up: lets them save, and uploads their copies until the signal aborts. */
   async saveAll(signal: AbortSignal): Promise<void> {
-    const flush = () =>
-      Promise.all([...this.#batches.values()].flatMap(({ tasks }) => tasks.map((one) => one.flush(signal))));
+    const all = (): StoredCheckpoint[] => [...this.#scheduled, ...this.#batches.values().flatMap(({ tasks }) => tasks)];
+    const flush = () => Promise.all(all().map((one) => one.flush(signal)));
     await Promise.all([flush(), abortable(this.parts.containers.askToSave(), signal).catch(() => undefined)]);
     if (!signal.aborted) await flush();
   }
@@ -103,27 +140,18 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
     return this.#batches.get(draft)?.tasks ?? [];
   }
 
-  #open(job: JobView, pool: number, task: number, { onLog }: Execution): StoredCheckpoint {
-    const { client, hasAny, log, signal } = this.parts;
+  #expectsCopy(tasks: readonly StoredCheckpoint[]): boolean {
+    const { containers, gate } = this.parts;
+    return gate.standsMs <= HAND_OVER_MS && (containers.isPausing || tasks.some(({ isBehind }) => isBehind));
+  }
+
+  #open({ pool, ...place }: Place, { onLog }: Execution): StoredCheckpoint {
+    const { client, log, signal } = this.parts;
     return new StoredCheckpoint({
-      ...{ job, task, log, signal },
-      service: () => this.#serviceOf(job),
+      ...{ ...place, log, signal },
+      service: () => checkpointService(place.job, client.signer as Signer),
       operators: async () => (await loadParties()).operatorsOf(client, signal, pool),
-      hasAny: () => hasAny(job),
       tell: (line) => onLog?.(Buffer.from(`${line}\n`)),
     });
-  }
-
-  #serviceOf(job: JobView): Promise<CheckpointService> {
-    return checkpointService(job, this.parts.client.signer as Signer);
-  }
-
-  async #free(job: JobView, task: StoredCheckpoint): Promise<void> {
-    try {
-      await task.end();
-      if (task.name !== undefined) await (await this.#serviceOf(job)).free(task.name, AbortSignal.timeout(FREE_MS));
-    } catch (error) {
-      this.parts.log.debug({ job: job.id, error: describeError(error) }, "a checkpoint was not freed, and will expire");
-    }
   }
 }

@@ -5,13 +5,11 @@ import {
   type CheckpointRecord,
   type CheckpointRequest,
   type CheckpointStore,
-  continuesJob,
   type LocalCheckpoint,
   signerOfCheckpoint,
 } from "@conun/sdk/internal/pools";
 import { HostFailure } from "@conun/vm";
 import { Component } from "../../component.ts";
-import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 
 /** An upload follows the previous one after this multiple of that one's duration, within this range. */
@@ -20,9 +18,12 @@ const UPLOAD_PAUSE = { factor: 200, leastMs: 10_000, mostMs: 600_000 } as const;
 const OUTAGE_SECONDS = 1_800;
 /** For how long a failed task's result waits for its last copy. */
 const FLUSH_MS = 120_000;
+const FREE_MS = 30_000;
 
-interface StoredCheckpointParts extends Pick<Shared, "log" | "signal"> {
-  readonly job: JobView;
+export interface StoredCheckpointParts extends Pick<Shared, "log" | "signal"> {
+  readonly job: { readonly id: string };
+  /** Whether the job continues an earlier one, as a retry does. */
+  readonly continues: (earlier: string) => boolean;
   readonly task: number;
   readonly service: () => Promise<CheckpointService>;
   /** In lower case. */
@@ -88,6 +89,17 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
     await this.#uploading;
   }
 
+  /** Deletes the task's copies in storage. It never rejects. */
+  async free(): Promise<void> {
+    const { job, log, service } = this.parts;
+    try {
+      await this.end();
+      if (this.name !== undefined) await (await service()).free(this.name, AbortSignal.timeout(FREE_MS));
+    } catch (error) {
+      log.debug({ job: job.id, error: describeError(error) }, "a checkpoint was not freed, and will expire");
+    }
+  }
+
   get #hasNewer(): boolean {
     return this.#offered !== undefined && this.#offered.progress > this.#storedProgress;
   }
@@ -127,8 +139,8 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
 
   /** An equal task of an unrelated job may be meant as an independent run. */
   #isOwn(record: CheckpointRecord): boolean {
-    const { job, task } = this.parts;
-    return record.job === job.id ? record.task === task : continuesJob(job.spec, record.job);
+    const { continues, job, task } = this.parts;
+    return record.job === job.id ? record.task === task : continues(record.job);
   }
 
   #upload(): Promise<void> | undefined {
