@@ -16,19 +16,19 @@ const MACHINES = 300;
 const TASKS = 30_000;
 const RUNS = 3;
 const INPUT_BYTES = 200;
-const RESOURCES = { threads: 1, memoryMib: 2_048, seconds: 4 * 3_600 };
+const RESOURCES = { threads: 1, memoryMib: 2_048, gpus: 0, seconds: 4 * 3_600 };
 
 /** A machine with one thread. A task waits for the milliseconds that its job's description gives, and returns its input. */
 const simulatedMachine = (): MachineSession =>
   new MachineSession({
-    offer: { threads: 1, memoryMib: 8_192 },
+    offer: { threads: 1, memoryMib: 8_192, gpus: 0 },
     now: () => performance.now(),
     run({ job, input }, done) {
       const [ms = 0] = job.description;
       const outcome = { code: 0, output: input, micros: 1000 * ms };
       if (ms === 0) setImmediate(done, outcome);
       else setTimeout(done, ms, outcome);
-      return () => undefined;
+      return { stop: () => undefined, progress: () => undefined };
     },
   });
 

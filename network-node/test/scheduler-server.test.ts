@@ -9,7 +9,7 @@ import { until } from "../../test/lib/until.ts";
 import { Database } from "../src/scheduler/database.ts";
 import { dial, keepConnected, serveScheduler } from "./lib/scheduler-sockets.ts";
 
-const RESOURCES = { threads: 1, memoryMib: 1, seconds: 60 };
+const RESOURCES = { threads: 1, memoryMib: 1, gpus: 0, seconds: 60 };
 
 describe("a lab's scheduler on WebSockets", function () {
   this.timeout(60_000);
@@ -31,10 +31,14 @@ describe("a lab's scheduler on WebSockets", function () {
   it("returns each result once, although its disk is full for a while", async () => {
     const run = ({ input }, done) => {
       setImmediate(done, { code: 0, micros: 1, output: input.toReversed() });
-      return () => undefined;
+      return { stop() {}, progress() {} };
     };
     for (const name of ["a", "b"]) {
-      const machine = new MachineSession({ offer: { threads: 2, memoryMib: 2 }, run, now: () => performance.now() });
+      const machine = new MachineSession({
+        offer: { threads: 2, memoryMib: 2, gpus: 0 },
+        run,
+        now: () => performance.now(),
+      });
       stack.use(keepConnected(`${url}/machine/${name}`, machine));
     }
     const inputs = Array.from({ length: 200 }, (_, index) => Uint8Array.from({ length: 3_000 }, (_, at) => index * at));
@@ -69,7 +73,7 @@ describe("a lab's scheduler on WebSockets", function () {
       Uint8Array.of(1),
       encodeMessage({ ...open, job: "../a" }),
       encodeMessage(open, new Uint8Array(SCHEDULER_LIMITS.payloadBytes + 1)),
-      encodeMessage({ type: "hello", threads: 1, memoryMib: 1, tasks: [] }),
+      encodeMessage({ type: "hello", threads: 1, memoryMib: 1, gpus: 0, tasks: [] }),
     ]) {
       const socket = dial(`${url}/client/ada`);
       await once(socket, "open");

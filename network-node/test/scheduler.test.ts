@@ -50,6 +50,7 @@ describe("a lab's scheduler", () => {
         const { session, offer } = pick(lab.machines, at);
         session.setOffer({ ...offer, threads: at % (offer.threads + 1) });
       },
+      tasksSave: (lab, at) => Object.assign(pick(lab.machines, at), { isSaved: at % 2 === 0 }),
       userWatches(lab, at) {
         const client = pick(lab.clients, at);
         if (client.session.accepted > 0) Object.assign(lab.addReader(client), { client });
@@ -62,7 +63,8 @@ describe("a lab's scheduler", () => {
       tasks: fc.nat(4),
       taskMs: fc.constantFrom(1, 1, 30, 900, 40_000),
       threads: fc.constantFrom(1, 1, 2),
-      memoryMib: fc.constantFrom(1, 400, 1_024),
+      memoryMib: fc.constantFrom(0, 1, 400, 1_024),
+      gpus: fc.constantFrom(0, 0, 0, 1, 2),
       fault: fc.constantFrom("none", ...Object.keys(FAULTS)),
       at: fc.nat(23),
       steps: fc.array(fc.constantFrom(1, 20, 1_100, 31_000), { maxLength: 4 }),
@@ -93,12 +95,13 @@ describe("a lab's scheduler", () => {
       this.timeout(300_000);
       let failedCommits = 0;
       const property = fc.property(fc.array(move, { maxLength: 40, size: "max" }), (moves) => {
-        const lab = labOf(1, 2, 3);
+        const lab = labOf(1, 3);
+        lab.addMachine(2, 1_024, 2);
         using _ = lab.database;
         for (const user of ["ada", "ada", "bob"]) lab.addJob(user);
-        for (const { job, tasks, taskMs, threads, memoryMib, fault, at, steps } of moves) {
+        for (const { job, tasks, taskMs, threads, memoryMib, gpus, fault, at, steps } of moves) {
           if (lab.clients[job].ending === undefined)
-            lab.clients[job].submit(tasks, taskMs, { threads, memoryMib, padding: 1_500 });
+            lab.clients[job].submit(tasks, taskMs, { threads, memoryMib, gpus, padding: 1_500 });
           FAULTS[fault](lab, at);
           for (const ms of steps) lab.step(ms);
         }

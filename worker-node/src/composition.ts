@@ -371,7 +371,14 @@ export function compose({
     soundness,
   });
   const isHeldBack = (): boolean => isStopping() || leases.isContended;
-  const schedulerNode: SchedulerNode = new SchedulerNode({ ...shared, containers, isHeldBack, taskLogs });
+  const schedulerNode: SchedulerNode = new SchedulerNode({
+    ...shared,
+    checkpoints,
+    containers,
+    isHeldBack,
+    ownGate,
+    taskLogs,
+  });
   const producer = new Producer({
     ...shared,
     announcements,

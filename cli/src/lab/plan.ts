@@ -1,7 +1,7 @@
 /** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
 import { duration } from "@conun/cli-kit/internal";
 import type { Names } from "@conun/sdk/internal/status";
-import type { TaskTerms } from "@conun/sdk/internal/streams";
+import { SAMPLE, type TaskTerms } from "@conun/sdk/internal/streams";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { confidenceWork, costBound, describeTasks } from "../commands/job/plan/plan-lines.ts";
 import {
@@ -12,7 +12,7 @@ import {
   readersText,
   spaceText,
 } from "../commands/job/plan/pool-plan.ts";
-import { pairs, type Row } from "../output/output.ts";
+import { count, pairs, type Row } from "../output/output.ts";
 import { LAB_WORDS } from "./words.ts";
 
 export const dataText = (isPrivate: boolean): string => (isPrivate ? "private" : "readable by lab members");
@@ -40,16 +40,30 @@ export function labPlan(plan: PoolPlan, names: Names): string {
   ]);
 }
 
+interface ScheduledPlan extends TaskTerms, Pick<PoolPlan, "isDeterministic" | "readers"> {
+  readonly tasks: number;
+  /** Wei. */
+  readonly budget: bigint | undefined;
+  readonly isChecked: boolean;
+}
+
 /** The plan of a job that the lab's scheduler runs. */
-export function scheduledPlan(tasks: number, { resources, outputBytes, storesFiles }: TaskTerms, names: Names): string {
-  const space = spaceText(resources.memoryMib * 2 ** 20, storesFiles ? undefined : outputBytes);
+export function scheduledPlan(plan: ScheduledPlan, names: Names): string {
+  const { tasks, resources, memoryBytes, outputBytes, storesFiles, budget } = plan;
+  const space = spaceText(memoryBytes, storesFiles ? undefined : outputBytes);
+  const readers = readersText(plan, names);
+  const checks = Math.floor(tasks / SAMPLE.tasks);
+  const sample =
+    checks === 0
+      ? `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`
+      : `another machine repeats up to ${count(checks, "task")}`;
   return pairs([
     ["tasks", `${tasks.toLocaleString("en")}, for pool ${names.pool(names.directory?.pool?.id ?? 0)}`],
     ["limits", `${space} per task, for at most ${duration(resources.seconds)}`],
-    ...MAY_DIFFER,
-    ["quota", "only the time used counts"],
-    ["checks", "results are not checked"],
-    ["data", dataText(false)],
+    ...(plan.isDeterministic ? [] : MAY_DIFFER),
+    ["quota", `${budget === undefined ? "" : `${usageText(budget, "up to")}; `}only the time used counts`],
+    ["checks", plan.isChecked ? sample : "spot checks are off"],
+    ["data", readers === undefined ? dataText(false) : `private; only you and ${readers} can read it`],
   ]);
 }
 

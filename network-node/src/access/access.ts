@@ -2,6 +2,7 @@ import type { UsageReport } from "@conun/sdk/internal";
 import { fetchWithCredentials, threadHoursOf, weiOfThreadMicros } from "@conun/sdk/internal";
 import { isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/members";
 import type { ACCESS_REFUSALS } from "@conun/sdk/protocol";
+import { GPU_THREADS } from "@conun/sdk/runtimes";
 import pLimit from "p-limit";
 import type { MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";
@@ -170,8 +171,9 @@ export class Access {
       const { name, expires, per, compute, storage, outputs = null, stake } = user;
       const period = month === undefined ? periodOf(per, this.now()) : periodOf("month", month);
       const { bytes, outputBytes } = this.uploads.totalOf(name, period);
-      const { micros = 0, jobs = 0 } = this.scheduler?.usageOf(name, period) ?? {};
+      const { micros = 0, gpuMicros = 0, jobs = 0 } = this.scheduler?.usageOf(name, period) ?? {};
       const time = this.time.totalOf(name, period);
+      const hoursOf = (us: number): number => threadHoursOf(weiOfThreadMicros(us));
       return {
         ...{ name, state: stateOf(user, this.now()) },
         expires: expires === null ? null : new Date(expires * 1000).toISOString(),
@@ -181,7 +183,11 @@ export class Access {
         ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
         ...(user.machines !== undefined && { machines: user.machines }),
         ...(user.isAdministrator && { isAdministrator: true as const }),
-        time: time && { ...time, threadHours: time.threadHours + threadHoursOf(weiOfThreadMicros(micros)) },
+        time: time && {
+          ...time,
+          threadHours: time.threadHours + hoursOf(Math.max(0, micros - GPU_THREADS * gpuMicros)),
+          gpuHours: time.gpuHours + hoursOf(gpuMicros),
+        },
       };
     });
     return { closed: this.isClosed, block: this.ledger.state.next - 1, users: rows };

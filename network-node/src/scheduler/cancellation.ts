@@ -6,8 +6,7 @@ import type { Cluster, Job } from "./cluster.ts";
 export function cancel(cluster: Cluster, job: Job): void {
   if (hasEnded(job.row)) return;
   cluster.setStatus(job, "cancelled");
-  for (const task of cluster.assigned.values()) {
-    if (task.job !== job.row.id) continue;
+  for (const task of job.assigned) {
     for (const machine of task.state.machines) cluster.apply(task, { type: "release", machine });
   }
   cluster.findNext(job);

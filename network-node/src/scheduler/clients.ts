@@ -56,6 +56,10 @@ export class Clients {
       finishClosing(cluster, job);
       const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
       if (row.status === "open" && isAbandoned && job.next === undefined) close(cluster, job);
+      if (row.checks !== null && isAbandoned) {
+        cancel(cluster, job);
+        noteFetched(cluster, job, row.results);
+      }
       for (const [peer, watcher] of watchers) this.#tellBlockage(peer, watcher, job, blockageOf(cluster, job));
     }
   }
@@ -77,7 +81,8 @@ export class Clients {
       cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
     }
     if (!hasEnded(row) || watcher.confirmed < row.results) return;
-    cluster.send(peer, { type: "ended", job: row.name, isCancelled: row.status === "cancelled", results: row.results });
+    const ending = { isCancelled: row.status === "cancelled", isOverBudget: row.isOverBudget === 1 };
+    cluster.send(peer, { type: "ended", job: row.name, ...ending, results: row.results });
     this.#detach(peer, row.name);
   }
 
@@ -114,14 +119,17 @@ export class Clients {
     }
   }
 
-  #open(peer: Peer, { job: name, title, accepted, fetched }: Message<"open">, description: Uint8Array): Refusal {
+  #open(peer: Peer, { job: name, accepted, fetched, ...settings }: Message<"open">, description: Uint8Array): Refusal {
     const { table, now } = this.#cluster;
     const stored = table.job(peer.name, name);
     if (stored === undefined && accepted + fetched > 0) return LOST;
-    if (stored !== undefined && Buffer.compare(table.description(stored.id), description) !== 0) {
+    // Each encryption of a description gives other bytes.
+    const isSame = ({ id, isPrivate }: JobRow): boolean =>
+      settings.isPrivate ? isPrivate === 1 : Buffer.compare(table.description(id), description) === 0;
+    if (stored !== undefined && !isSame(stored)) {
       return ["ARGUMENT_INVALID", "You already have another job of this name."];
     }
-    const row = stored ?? table.addJob({ user: peer.name, name, title }, description, now);
+    const row = stored ?? table.addJob({ ...settings, user: peer.name, name }, description, now);
     return this.#attach(peer, row, { accepted, fetched });
   }
 

@@ -1,8 +1,10 @@
 import {
+  billedThreadsOf,
   hasEnded,
   NO_OFFER,
   type Obstacle,
   type Offer,
+  RESOURCES,
   type Resources,
   type TaskResult,
   type ToClient,
@@ -62,7 +64,8 @@ export interface Job {
   readonly row: JobRow;
   readonly account: Account;
   readonly share: Share;
-  /** The queued task with the lowest index. */
+  readonly assigned: Set<TaskRow>;
+  /** The queued task with the lowest index. In a mixed job, one that fits a connected machine comes first. */
   next: TaskRow | undefined;
   /** A moving average of its tasks' durations. */
   usualMs: number | undefined;
@@ -78,6 +81,9 @@ export interface Attempt {
   readonly startedAt: number;
   /** The parts of its task's resources that it takes. */
   parts: number;
+  /** As its machine has last reported: its running time, and whether storage has a checkpoint of it. */
+  micros: number;
+  isSaved: boolean;
 }
 
 export interface Machine {
@@ -87,7 +93,7 @@ export interface Machine {
   readonly short: Set<Attempt>;
   /** The jobs whose descriptions it has got on this connection. */
   readonly jobs: Set<number>;
-  /** The parts of threads and of mebibytes that its attempts take. */
+  /** The parts of threads, mebibytes and GPUs that its attempts take. */
   readonly used: Record<keyof Offer, number>;
   offer: Offer;
   peer: Peer | undefined;
@@ -96,7 +102,10 @@ export interface Machine {
   restsUntil: number;
 }
 
-export const limitMicrosOf = ({ threads, seconds }: Resources): number => threads * seconds * 1e6;
+export const limitMicrosOf = (task: Resources): number => billedThreadsOf(task) * task.seconds * 1e6;
+
+export const fits = (task: Resources, offer: Offer): boolean =>
+  RESOURCES.every((resource) => task[resource] <= offer[resource]);
 
 export const canAfford = ({ quota, usedMicros, reservedMicros }: Account, task: Resources): boolean =>
   usedMicros + reservedMicros + limitMicrosOf(task) <= quota.micros;
@@ -128,7 +137,8 @@ export class Cluster {
     if (known !== undefined) return known;
     const account = this.accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
     const unknown = { next: undefined, usualMs: undefined, reservation: undefined };
-    const job: Job = { row, account, share: new Share(), declined: new Map(), watchers: new Map(), ...unknown };
+    const empty = { share: new Share(), assigned: new Set<TaskRow>(), declined: new Map(), watchers: new Map() };
+    const job: Job = { row, account, ...empty, ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -152,8 +162,13 @@ export class Cluster {
   }
 
   findNext(job: Job): void {
-    const { id, status } = job.row;
-    job.next = status === "open" || status === "complete" ? this.table.firstQueued(id) : undefined;
+    const { id, status, isMixed } = job.row;
+    const first = status === "open" || status === "complete" ? this.table.firstQueued(id) : undefined;
+    job.next = first;
+    if (first === undefined || !isMixed) return;
+    // A step of a workflow may fit only a machine that is off.
+    const offers = [...this.machines.values()].filter(({ peer }) => peer !== undefined).map(({ offer }) => offer);
+    if (!offers.some((offer) => fits(first, offer))) job.next = this.table.firstFitting(id, offers) ?? first;
   }
 
   send(peer: Peer | undefined, message: Outgoing["message"], payload?: Uint8Array): void {
@@ -178,16 +193,15 @@ export class Cluster {
 
   /** Changes the part of its machine that an attempt takes. */
   setParts(machine: Machine, attempt: Attempt, parts: number): void {
-    const { threads, memoryMib } = attempt.task;
-    const { share, account } = this.jobOf(attempt.task);
+    const { task } = attempt;
+    const { share, account } = this.jobOf(task);
     const added = parts - attempt.parts;
     attempt.parts = parts;
     if (parts > 0 && parts < PARTS) machine.short.add(attempt);
     else machine.short.delete(attempt);
-    machine.used.threads += added * threads;
-    machine.used.memoryMib += added * memoryMib;
-    share.add(added * threads, this.now);
-    account.share.add(added * threads, this.now);
+    for (const resource of RESOURCES) machine.used[resource] += added * task[resource];
+    share.add(added * billedThreadsOf(task), this.now);
+    account.share.add(added * billedThreadsOf(task), this.now);
   }
 
   /** Stores and bills the result of a task that has just become finished. */
@@ -199,7 +213,8 @@ export class Cluster {
     const input = table.takeInput(task.id);
     const leaf = { index: task.index, ...result, inputHash: sha256(input), outputHash: sha256(output) };
     table.addResult(row.id, row.results, leaf, output);
-    table.addUsage(row.user, this.now, { micros, jobs: 0 });
+    const gpuMicros = Math.round((micros * task.gpus) / billedThreadsOf(task));
+    table.addUsage(row.user, this.now, { micros, gpuMicros, jobs: 0 });
     row.peaks = appendLeaf(row.peaks, row.results++, leaf);
     row.micros += micros;
     account.usedMicros += micros;
@@ -224,7 +239,7 @@ export class Cluster {
     }
   }
 
-  /** Reads the quotas again, and lets recent use and machines' refusals fade. */
+  /** Reads the quotas and the next tasks of mixed jobs again, and lets recent use and machines' refusals fade. */
   refresh(): void {
     for (const account of this.accounts.values()) {
       const quota = this.#quotaOf(account.user);
@@ -234,7 +249,9 @@ export class Cluster {
       account.quota = quota;
       account.share.add(0, this.now);
     }
-    for (const { share, declined } of this.jobs.values()) {
+    for (const job of this.jobs.values()) {
+      const { row, share, declined } = job;
+      if (row.isMixed) this.findNext(job);
       share.add(0, this.now);
       for (const [name, { until }] of declined) if (until <= this.now) declined.delete(name);
     }
@@ -248,16 +265,20 @@ export class Cluster {
 
   #reserve(task: TaskRow): void {
     this.assigned.set(task.id, task);
-    this.jobOf(task).account.reservedMicros += limitMicrosOf(task);
+    const { assigned, account } = this.jobOf(task);
+    assigned.add(task);
+    account.reservedMicros += limitMicrosOf(task);
   }
 
   #unreserve(task: TaskRow): void {
     this.assigned.delete(task.id);
-    this.jobOf(task).account.reservedMicros -= limitMicrosOf(task);
+    const { assigned, account } = this.jobOf(task);
+    assigned.delete(task);
+    account.reservedMicros -= limitMicrosOf(task);
   }
 
   #beginAttempt(machine: Machine, task: TaskRow): void {
-    const attempt = { task, startedAt: this.now, parts: 0 };
+    const attempt = { task, startedAt: this.now, parts: 0, micros: 0, isSaved: false };
     machine.attempts.set(task.id, attempt);
     this.setParts(machine, attempt, PARTS);
   }

@@ -12,14 +12,17 @@ const MIGRATIONS = [
     failed INTEGER NOT NULL DEFAULT 0, fetched INTEGER NOT NULL DEFAULT 0, fetched_at REAL NOT NULL DEFAULT 0,
     freed INTEGER NOT NULL DEFAULT 0, micros INTEGER NOT NULL DEFAULT 0, peaks BLOB NOT NULL DEFAULT x'',
     input_bytes INTEGER NOT NULL DEFAULT 0, output_bytes INTEGER NOT NULL DEFAULT 0,
-    kept_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL, UNIQUE (name, user));
+    kept_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL, budget INTEGER,
+    is_over_budget INTEGER NOT NULL DEFAULT 0, is_private INTEGER NOT NULL, is_mixed INTEGER NOT NULL, checks TEXT,
+    UNIQUE (name, user));
   CREATE INDEX jobs_of_users ON jobs (user, id);
   CREATE INDEX live_jobs ON jobs (id) WHERE status IN ('open', 'complete', 'closing');
   CREATE INDEX kept_jobs ON jobs (fetched_at) WHERE kept_bytes > 0;
   CREATE TABLE descriptions (job INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE tasks (
     id INTEGER PRIMARY KEY, job INTEGER NOT NULL, "index" INTEGER NOT NULL, threads INTEGER NOT NULL,
-    memoryMib INTEGER NOT NULL, seconds INTEGER NOT NULL, status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL);
+    memoryMib INTEGER NOT NULL, gpus INTEGER NOT NULL, seconds INTEGER NOT NULL, avoid TEXT NOT NULL, replaces INTEGER,
+    status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL, starts INTEGER NOT NULL);
   CREATE INDEX unfinished_tasks ON tasks (job, status, "index") WHERE status != 'finished';
   CREATE TABLE inputs (task INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE results (
@@ -28,7 +31,7 @@ const MIGRATIONS = [
     PRIMARY KEY (job, position)) WITHOUT ROWID;
   CREATE TABLE outputs (job INTEGER NOT NULL, position INTEGER NOT NULL, bytes BLOB NOT NULL, UNIQUE (job, position));
   CREATE TABLE usage (
-    user TEXT NOT NULL, day INTEGER NOT NULL, micros INTEGER NOT NULL, jobs INTEGER NOT NULL,
+    user TEXT NOT NULL, day INTEGER NOT NULL, micros INTEGER NOT NULL, gpu_micros INTEGER NOT NULL, jobs INTEGER NOT NULL,
     PRIMARY KEY (user, day)) WITHOUT ROWID;
   CREATE TABLE unsettled (job INTEGER PRIMARY KEY, spec TEXT, since INTEGER NOT NULL);
   CREATE TABLE statements (

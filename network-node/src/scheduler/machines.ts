@@ -1,6 +1,8 @@
 // What the scheduler does with its machines' messages, and with their silence.
-import { hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
+import { billedThreadsOf, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
+import { enforceBudget, withinBudget } from "./budget.ts";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
+import { replaceResult } from "./replacement.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
@@ -29,11 +31,15 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
     machine.offer = message;
     return;
   }
-  const task = machine.attempts.get(message.task)?.task;
+  const attempt = machine.attempts.get(message.task);
   // A withdrawal can cross a result.
-  if (task === undefined) return;
+  if (attempt === undefined) return;
+  const { task } = attempt;
   if (message.type === "result") finish(cluster, machine, task, message, payload);
-  else if (message.type === "decline") decline(cluster, machine, task, message.reason);
+  else if (message.type === "running") {
+    Object.assign(attempt, { micros: message.micros, isSaved: message.isSaved });
+    enforceBudget(cluster, cluster.jobOf(task));
+  } else if (message.type === "decline") decline(cluster, machine, task, message.reason);
   else takeBack(cluster, machine, task);
 }
 
@@ -75,6 +81,8 @@ function resume(cluster: Cluster, { name }: Machine, id: number): boolean {
   const task = cluster.assigned.get(id) ?? cluster.table.task(id);
   const job = task && cluster.jobs.get(task.job);
   if (task === undefined || job === undefined || hasEnded(job.row)) return false;
+  // The machine that has taken the task over from a checkpoint is further ahead.
+  if (task.state.machines.some((holder) => cluster.machine(holder).attempts.get(id)?.isSaved)) return false;
   if (task.state.status === "queued" && !canAfford(job.account, task)) return false;
   return cluster.apply(task, { type: "resume", machine: name });
 }
@@ -87,12 +95,15 @@ function finish(
   output: Uint8Array,
 ): void {
   cluster.apply(task, { type: "finish", machine: name });
-  const micros = Math.min(result.micros * task.threads, limitMicrosOf(task));
-  cluster.addResult(task, { code: result.code, micros, machine: name }, output);
   const job = cluster.jobOf(task);
+  const used = Math.min(result.micros * billedThreadsOf(task), limitMicrosOf(task));
+  const stored = { code: result.code, micros: withinBudget(job, used), machine: name };
+  cluster.addResult(task, stored, output);
+  replaceResult(cluster, task, stored, output);
   if (result.isFailure) job.row.failed++;
-  const ms = micros / task.threads / 1000;
+  const ms = used / billedThreadsOf(task) / 1000;
   job.usualMs = SMOOTHING * ms + (1 - SMOOTHING) * (job.usualMs ?? ms);
+  enforceBudget(cluster, job);
 }
 
 function decline(cluster: Cluster, { name }: Machine, task: TaskRow, reason: string): void {

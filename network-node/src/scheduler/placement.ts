@@ -1,6 +1,6 @@
 // Decides which task gets a free thread, and on which machine.
-import type { Obstacle } from "@conun/sdk/internal/scheduler";
-import { type Attempt, type Cluster, canAfford, type Job, type Machine } from "./cluster.ts";
+import { type Obstacle, type Offer, RESOURCES } from "@conun/sdk/internal/scheduler";
+import { type Attempt, type Cluster, canAfford, fits, type Job, type Machine } from "./cluster.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
@@ -11,16 +11,18 @@ const SHORT_MS = 500;
 /** A task is slow after this multiple of its job's usual duration, and this time more. */
 const SLOW = { factor: 1.5, ms: 2_000 } as const;
 
-const freeOn = ({ offer, used }: Machine, resource: keyof typeof offer): number =>
-  offer[resource] * PARTS - used[resource];
+const freeOn = ({ offer, used }: Machine, resource: keyof Offer): number => offer[resource] * PARTS - used[resource];
 
 /** The parts of such tasks that a machine has room for. */
-const roomOn = (machine: Machine, { threads, memoryMib }: TaskRow): number =>
-  Math.min(freeOn(machine, "threads") / threads, freeOn(machine, "memoryMib") / memoryMib);
+const roomOn = (machine: Machine, task: TaskRow): number =>
+  RESOURCES.reduce((least, resource) => Math.min(least, roomIn(machine, task, resource)), Number.POSITIVE_INFINITY);
+
+const roomIn = (machine: Machine, task: TaskRow, resource: keyof Offer): number =>
+  task[resource] === 0 ? Number.POSITIVE_INFINITY : freeOn(machine, resource) / task[resource];
 
 /** Whether a machine would take a task if it were idle. */
-const suits = ({ name, offer }: Machine, { declined }: Job, { threads, memoryMib }: TaskRow): boolean =>
-  offer.threads >= threads && offer.memoryMib >= memoryMib && !declined.has(name);
+const suits = ({ name, offer }: Machine, { declined }: Job, task: TaskRow): boolean =>
+  fits(task, offer) && !declined.has(name) && !task.avoid.includes(name);
 
 function partsOf({ usualMs = Number.POSITIVE_INFINITY }: Job): number {
   const depth = usualMs > SHORT_MS ? 1 : Math.min(PARTS, 1 + Math.ceil(AHEAD_MS / usualMs));
@@ -70,14 +72,21 @@ const firstInLine = (jobs: ReadonlySet<Job>): Job =>
   jobs.values().reduce((a, b) => ((a.account.share.compare(b.account.share) || a.share.compare(b.share)) > 0 ? b : a));
 
 function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number): void {
-  const { id, job, index, threads, memoryMib, seconds } = task;
+  const { id, job, index, threads, memoryMib, gpus, seconds } = task;
   if (!cluster.apply(task, { type: "assign", machine: machine.name })) return;
   cluster.setParts(machine, machine.attempts.get(id) as Attempt, parts);
-  const { user, name } = cluster.jobOf(task).row;
+  const { user, name, isPrivate } = cluster.jobOf(task).row;
   const { peer, jobs } = machine;
-  if (!jobs.has(job)) cluster.send(peer, { type: "job", job, user, name }, cluster.table.description(job));
+  const { table } = cluster;
+  if (!jobs.has(job))
+    cluster.send(peer, { type: "job", job, user, name, isPrivate: isPrivate === 1 }, table.description(job));
   jobs.add(job);
-  cluster.send(peer, { type: "run", task: id, job, index, threads, memoryMib, seconds }, cluster.table.input(id));
+  const isRepeated = task.state.starts > 1;
+  cluster.send(
+    peer,
+    { type: "run", task: id, job, index, threads, memoryMib, gpus, seconds, isRepeated },
+    table.input(id),
+  );
 }
 
 /** Starts the tasks whose reserved machines have room now. @returns The machines that others may use. */
@@ -98,31 +107,41 @@ function useReservations(cluster: Cluster): Machine[] {
   return [...machines];
 }
 
-/** The jobs whose next task is within its user's quotas, and suits one of these machines. */
-function startable(jobs: Iterable<Job>, machines: ReadonlySet<Machine>): Set<Job> {
+/** The jobs whose next task is within its user's quotas, and suits one of its machines. */
+function startable(jobs: Iterable<Job>, machinesFor: (task: TaskRow) => ReadonlySet<Machine>): Set<Job> {
   const canStart = (job: Job): boolean => {
     const { next } = job;
-    return next !== undefined && isWithinQuotas(job, next) && machines.values().some((one) => suits(one, job, next));
+    return (
+      next !== undefined &&
+      isWithinQuotas(job, next) &&
+      machinesFor(next)
+        .values()
+        .some((one) => suits(one, job, next))
+    );
   };
   return new Set(Iterator.from(jobs).filter(canStart));
 }
 
 /** Gives each free thread to the user who has least, and among their jobs to the one that has least. */
 export function dispatch(cluster: Cluster): void {
-  const hasRoom = (machine: Machine): boolean => freeOn(machine, "threads") > 0 && freeOn(machine, "memoryMib") > 0;
+  const hasRoom = (machine: Machine): boolean => freeOn(machine, "threads") > 0;
   const available = new Set(useReservations(cluster).filter(hasRoom));
-  let waiting = startable(cluster.jobs.values(), available);
+  /** A job waits for their GPUs. That may take hours, so they stay open to tasks without GPUs. */
+  const awaited = new Set<Machine>();
+  const machinesFor = ({ gpus }: TaskRow): Set<Machine> => (gpus === 0 ? available : available.difference(awaited));
+  let waiting = startable(cluster.jobs.values(), machinesFor);
   while (waiting.size > 0 && available.size > 0) {
     const job = firstInLine(waiting);
     const task = job.next as TaskRow;
-    const machine = isWithinQuotas(job, task) ? roomiest(available, job, task) : undefined;
-    if (machine === undefined) waiting = startable(waiting, available);
+    const machine = isWithinQuotas(job, task) ? roomiest(machinesFor(task), job, task) : undefined;
+    if (machine === undefined) waiting = startable(waiting, machinesFor);
     else if (partsOf(job) <= roomOn(machine, task)) {
       assign(cluster, task, machine, partsOf(job));
       job.reservation = undefined;
       if (!hasRoom(machine)) available.delete(machine);
       if (job.next === undefined) waiting.delete(job);
-    } else {
+    } else if (partsOf(job) > roomIn(machine, task, "gpus")) awaited.add(machine);
+    else {
       waiting.delete(job);
       if (job.reservation !== undefined) continue;
       // The jobs behind this one leave the machine alone. Waiting for several of their tasks lowers their shares, and
@@ -145,8 +164,9 @@ export function balanceCopies(cluster: Cluster): void {
     if (copy !== undefined || isContended) continue;
     const job = cluster.jobOf(task);
     const { usualMs = Number.POSITIVE_INFINITY } = job;
-    const { startedAt } = cluster.machine(first).attempts.get(task.id) as Attempt;
-    if (cluster.now - startedAt <= SLOW.factor * usualMs + SLOW.ms) continue;
+    const { startedAt, isSaved } = cluster.machine(first).attempts.get(task.id) as Attempt;
+    // A copy would start from the same checkpoint, and overwrite the later ones.
+    if (isSaved || cluster.now - startedAt <= SLOW.factor * usualMs + SLOW.ms) continue;
     const others = usableMachines(cluster).filter(({ name }) => name !== first);
     const machine = roomiest(others, job, task);
     if (machine !== undefined && roomOn(machine, task) >= PARTS) assign(cluster, task, machine, PARTS);

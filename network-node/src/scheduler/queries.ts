@@ -45,7 +45,13 @@ function list({ place, caller, table }: Query): Answer {
   const { of, prefix, user = own } = data;
   const limit = Math.min(data.limit, MAX_LISTED);
   if (prefix !== undefined) return { jobs: table.jobsNamed(prefix, own, limit) };
-  if (of === "queue") return { jobs: table.liveJobs().slice(-limit) };
+  if (of === "queue")
+    return {
+      jobs: table
+        .liveJobs()
+        .filter(({ checks }) => checks === null)
+        .slice(-limit),
+    };
   return { jobs: table.newestJobs(of === "all" ? undefined : user, limit) };
 }
 
@@ -73,7 +79,15 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
   const isOwn = user === caller?.name;
   const { obstacle, detail } = server.blockageOf(id) ?? {};
   return {
-    ...{ name, user, isOwn, title, status, createdAt: Math.floor(row.createdAt / 1000) },
+    ...{
+      name,
+      user,
+      isOwn,
+      isPrivate: row.isPrivate === 1,
+      title,
+      status,
+      createdAt: Math.floor(row.createdAt / 1000),
+    },
     ...{ tasks, results, failed, micros, machines, obstacle },
     // A machine's reason may quote the job's program.
     detail: isOwn || caller?.isAdministrator ? detail : undefined,

@@ -1,4 +1,4 @@
-import type { JobStatus, Resources, TaskResult } from "@conun/sdk/internal/scheduler";
+import type { JobSettings, JobStatus, Offer, Resources, TaskResult, TaskSettings } from "@conun/sdk/internal/scheduler";
 import { dayOf, type Period } from "../access/periods.ts";
 import type { Database } from "./database.ts";
 import type { ResultLeaf } from "./result-tree.ts";
@@ -10,6 +10,13 @@ export interface JobRow {
   readonly name: string;
   readonly title: string;
   readonly createdAt: number;
+  readonly isPrivate: 0 | 1;
+  readonly isMixed: 0 | 1;
+  /** The name of the job whose tasks it repeats. */
+  readonly checks: string | null;
+  /** The most thread-microseconds that it may cost, and whether it was cancelled for that. */
+  budget: number | null;
+  isOverBudget: 0 | 1;
   status: JobStatus;
   tasks: number;
   results: number;
@@ -35,34 +42,44 @@ export interface TaskRow extends Resources {
   readonly id: number;
   readonly job: number;
   readonly index: number;
+  /** As in {@link TaskSettings}. */
+  readonly avoid: readonly string[];
+  readonly replaces: number | null;
   state: TaskState;
 }
 
 /** A user's billed thread-microseconds, and the number of jobs that they have opened. */
 export interface Usage {
   readonly micros: number;
+  /** The time of GPUs, which `micros` includes as that of several threads. */
+  readonly gpuMicros: number;
   readonly jobs: number;
 }
 
 export type StoredBytes = Pick<JobRow, "inputBytes" | "outputBytes" | "keptBytes">;
 
-type StoredTask = Omit<TaskRow, "state"> & Pick<TaskState, "status"> & Record<"machines" | "lost", string>;
+type StoredTask = Omit<TaskRow, "avoid" | "state"> &
+  Pick<TaskState, "starts" | "status"> &
+  Record<"avoid" | "machines" | "lost", string>;
 type Bytes = { readonly bytes: Uint8Array };
 
 const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
-  kept_bytes AS keptBytes, unwatched_since AS unwatchedSince FROM jobs`;
+  kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
+  is_over_budget AS isOverBudget, is_mixed AS isMixed FROM jobs`;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
-const columnsOf = ({ status, machines, lost }: TaskState): string[] => [
+const columnsOf = ({ status, machines, lost, starts }: TaskState): (string | number)[] => [
   status,
   JSON.stringify(machines),
   JSON.stringify(lost),
+  starts,
 ];
 
-const taskOf = ({ status, machines, lost, ...task }: StoredTask): TaskRow => ({
+const taskOf = ({ avoid, status, machines, lost, starts, ...task }: StoredTask): TaskRow => ({
   ...task,
-  state: { status, machines: JSON.parse(machines), lost: JSON.parse(lost) },
+  avoid: JSON.parse(avoid),
+  state: { status, machines: JSON.parse(machines), lost: JSON.parse(lost), starts },
 });
 
 /** The queries for jobs, tasks and results. The caller makes the transaction. */
@@ -73,12 +90,14 @@ export class TaskTable {
     this.#database = database;
   }
 
-  addJob({ user, name, title }: Pick<JobRow, "user" | "name" | "title">, description: Uint8Array, now: number): JobRow {
-    const sql = "INSERT INTO jobs (user, name, title, created_at) VALUES (?, ?, ?, ?)";
-    const id = this.#database.run(sql, user, name, title, now);
+  addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
+    const { user, name, title, budget = null, isPrivate = false, isMixed = false, checks = null } = job;
+    const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, created_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?)`;
+    const id = this.#database.run(sql, user, name, title, budget, Number(isPrivate), Number(isMixed), checks, now);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
     this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
-    this.addUsage(user, now, { micros: 0, jobs: 1 });
+    this.addUsage(user, now, { micros: 0, gpuMicros: 0, jobs: checks === null ? 1 : 0 });
     return this.job(user, name) as JobRow;
   }
 
@@ -92,13 +111,13 @@ export class TaskTable {
 
   /** The newest jobs of one user, or of all. */
   newestJobs(user: string | undefined, limit: number): JobRow[] {
-    if (user === undefined) return this.#database.all(`${JOBS} ORDER BY id DESC LIMIT ?`, limit);
-    return this.#database.all(`${JOBS} WHERE user = ? ORDER BY id DESC LIMIT ?`, user, limit);
+    if (user === undefined) return this.#database.all(`${JOBS} WHERE checks IS NULL ORDER BY id DESC LIMIT ?`, limit);
+    return this.#database.all(`${JOBS} WHERE user = ? AND checks IS NULL ORDER BY id DESC LIMIT ?`, user, limit);
   }
 
   /** Jobs whose names begin with a prefix. Those of this user come first. */
   jobsNamed(prefix: string, user: string, limit: number): JobRow[] {
-    const sql = `${JOBS} WHERE name >= ? AND name < ? ORDER BY user != ?, id DESC LIMIT ?`;
+    const sql = `${JOBS} WHERE name >= ? AND name < ? AND checks IS NULL ORDER BY user != ?, id DESC LIMIT ?`;
     return this.#database.all(sql, prefix, `${prefix}\x7f`, user, limit);
   }
 
@@ -111,19 +130,23 @@ export class TaskTable {
 
   saveJob(row: JobRow): void {
     const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
-      input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ? WHERE id = ?`;
+      input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ?,
+      budget = ?, is_over_budget = ? WHERE id = ?`;
     const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros];
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
-    this.#database.run(sql, row.status, ...counts, ...bytes, row.fetchedAt, row.unwatchedSince, row.peaks, row.id);
+    const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget];
+    this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.id);
   }
 
   description(job: number): Uint8Array {
     return (this.#database.get("SELECT bytes FROM descriptions WHERE job = ?", job) as Bytes).bytes;
   }
 
-  addTask(job: number, index: number, { threads, memoryMib, seconds }: Resources, input: Uint8Array): void {
-    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)";
-    const id = this.#database.run(sql, job, index, threads, memoryMib, seconds, ...columnsOf(QUEUED));
+  addTask(job: number, index: number, task: TaskSettings, input: Uint8Array): void {
+    const { threads, memoryMib, gpus, seconds, avoid = [], replaces = null } = task;
+    const settings = [threads, memoryMib, gpus, seconds, JSON.stringify(avoid), replaces];
+    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    const id = this.#database.run(sql, job, index, ...settings, ...columnsOf(QUEUED));
     this.#database.run("INSERT INTO inputs VALUES (?, ?)", id, input);
   }
 
@@ -138,6 +161,15 @@ export class TaskTable {
     return stored && taskOf(stored);
   }
 
+  /** The first queued task that one of these offers has room for. */
+  firstFitting(job: number, offers: readonly Offer[]): TaskRow | undefined {
+    const sql = `SELECT * ${UNFINISHED} AND status = 'queued' AND EXISTS (SELECT 1 FROM json_each(?)
+      WHERE threads <= value ->> 'threads' AND memoryMib <= value ->> 'memoryMib' AND gpus <= value ->> 'gpus')
+      ORDER BY "index" LIMIT 1`;
+    const stored = this.#database.get<StoredTask>(sql, job, JSON.stringify(offers));
+    return stored && taskOf(stored);
+  }
+
   unfinishedTask(job: number, index: number): TaskRow | undefined {
     const sql = `SELECT * ${UNFINISHED} AND status IN ('queued', 'assigned') AND "index" = ?`;
     const stored = this.#database.get<StoredTask>(sql, job, index);
@@ -149,7 +181,8 @@ export class TaskTable {
   }
 
   saveTask({ id, state }: TaskRow): void {
-    this.#database.run("UPDATE tasks SET status = ?, machines = ?, lost = ? WHERE id = ?", ...columnsOf(state), id);
+    const sql = "UPDATE tasks SET status = ?, machines = ?, lost = ?, starts = ? WHERE id = ?";
+    this.#database.run(sql, ...columnsOf(state), id);
   }
 
   input(task: number): Uint8Array {
@@ -169,6 +202,18 @@ export class TaskTable {
     const sql = "INSERT INTO results VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
     this.#database.run(sql, job, position, index, code, micros, machine, inputHash, outputHash);
     this.#database.run("INSERT INTO outputs VALUES (?, ?, ?)", job, position, output);
+  }
+
+  /** The result keeps its cost, and the hashes that the job's statements cover. */
+  replaceResult(
+    job: number,
+    position: number,
+    { code, machine }: Pick<TaskResult, "code" | "machine">,
+    output: Uint8Array,
+  ): void {
+    const where = "WHERE job = ? AND position = ?";
+    this.#database.run(`UPDATE results SET code = ?, machine = ? ${where}`, code, machine, job, position);
+    this.#database.run(`UPDATE outputs SET bytes = ? ${where}`, output, job, position);
   }
 
   /** The results from one position up to, but not including, another. */
@@ -196,15 +241,15 @@ export class TaskTable {
     return this.#database.get(sql, user) as StoredBytes;
   }
 
-  addUsage(user: string, now: number, { micros, jobs }: Usage): void {
-    const sql = `INSERT INTO usage VALUES (?, ?, ?, ?)
-      ON CONFLICT DO UPDATE SET micros = micros + excluded.micros, jobs = jobs + excluded.jobs`;
-    this.#database.run(sql, user, dayOf(now), micros, jobs);
+  addUsage(user: string, now: number, { micros, gpuMicros, jobs }: Usage): void {
+    const sql = `INSERT INTO usage VALUES (?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET micros = micros + excluded.micros,
+      gpu_micros = gpu_micros + excluded.gpu_micros, jobs = jobs + excluded.jobs`;
+    this.#database.run(sql, user, dayOf(now), micros, gpuMicros, jobs);
   }
 
   usageIn(user: string, { from, until }: Period): Usage {
-    const sql =
-      "SELECT total(micros) AS micros, total(jobs) AS jobs FROM usage WHERE user = ? AND day >= ? AND day < ?";
+    const sql = `SELECT total(micros) AS micros, total(gpu_micros) AS gpuMicros, total(jobs) AS jobs FROM usage
+      WHERE user = ? AND day >= ? AND day < ?`;
     return this.#database.get(sql, user, from, until) as Usage;
   }
 }

@@ -5,28 +5,30 @@ export interface TaskState {
   readonly machines: readonly string[];
   /** The machines that held it when they were lost. They may still be computing it. */
   readonly lost: readonly string[];
+  /** How often it was assigned. */
+  readonly starts: number;
 }
 
 export type TaskEvent =
   | { readonly type: "assign" | "resume" | "release" | "lose" | "finish"; readonly machine: string }
   | { readonly type: "withdraw" };
 
-export const QUEUED: TaskState = { status: "queued", machines: [], lost: [] };
+export const QUEUED: TaskState = { status: "queued", machines: [], lost: [], starts: 0 };
 
-const FINISHED: TaskState = { status: "finished", machines: [], lost: [] };
 const MAX_ATTEMPTS_AT_ONCE = 2;
-
-const unfinished = (machines: readonly string[], lost: readonly string[]): TaskState => ({
-  status: machines.length > 0 ? "assigned" : "queued",
-  machines,
-  lost,
-});
 
 /** A task's state after an event, or undefined if the event does not apply. No other code changes a task's state. */
 export function transition(state: TaskState, event: TaskEvent): TaskState | undefined {
   const { status, machines, lost } = state;
-  if (event.type === "withdraw") return status === "finished" ? undefined : FINISHED;
+  const finished: TaskState = { status: "finished", machines: [], lost: [], starts: state.starts };
+  if (event.type === "withdraw") return status === "finished" ? undefined : finished;
   const { type, machine } = event;
+  const unfinished = (holders: readonly string[], absent: readonly string[]): TaskState => ({
+    status: holders.length > 0 ? "assigned" : "queued",
+    machines: holders,
+    lost: absent,
+    starts: state.starts + (type === "assign" ? 1 : 0),
+  });
   const without = (names: readonly string[]): string[] => names.filter((name) => name !== machine);
   const holds = machines.includes(machine);
   const mayJoin = status !== "finished" && !holds && machines.length < MAX_ATTEMPTS_AT_ONCE;
@@ -41,6 +43,6 @@ export function transition(state: TaskState, event: TaskEvent): TaskState | unde
     case "lose":
       return holds ? unfinished(without(machines), [...lost, machine]) : undefined;
     case "finish":
-      return holds ? FINISHED : undefined;
+      return holds ? finished : undefined;
   }
 }

@@ -13,6 +13,8 @@ class Machine {
   running = new Set();
   isOffline = false;
   isFrozen = false;
+  /** Whether its tasks have checkpoints in storage. */
+  isSaved = false;
   /** Replaces the outcome of each task. */
   alter = (outcome) => outcome;
 
@@ -31,12 +33,16 @@ class Machine {
       const running = { ...task, job, outcome, done, startedAt: this.lab.now };
       running.endsAt = this.lab.now + Number.parseFloat(input);
       this.running.add(running);
-      this.lab.starts.push({ job, index: task.index, machine: this.identity.name, at: this.lab.now });
+      const { index, isRepeated } = task;
+      this.lab.starts.push({ job, index, isRepeated, machine: this.identity.name, at: this.lab.now });
       for (const [resource, offered] of Object.entries(this.offer)) {
         const used = [...this.running].reduce((sum, one) => sum + one[resource], 0);
         if (used > offered) throw new Error(`${this.identity.name} uses ${used} ${resource}.`);
       }
-      return () => Object.assign(running, { endsAt: 0, outcome: undefined });
+      return {
+        stop: () => Object.assign(running, { endsAt: 0, outcome: undefined }),
+        progress: () => ({ micros: 1000 * (this.lab.now - running.startedAt), isSaved: this.isSaved }),
+      };
     };
     this.session = new MachineSession({ offer: this.offer, run, now: () => this.lab.now });
   }
@@ -58,8 +64,8 @@ class Client {
   withdrawn = new Set();
   isOffline = false;
 
-  constructor(lab, user, name) {
-    Object.assign(this, { lab, identity: { role: "client", name: user }, name });
+  constructor(lab, user, name, settings) {
+    Object.assign(this, { lab, identity: { role: "client", name: user }, name, settings });
     this.restart();
   }
 
@@ -69,6 +75,7 @@ class Client {
     const accepted = this.session?.accepted ?? 0;
     this.outcome = undefined;
     this.session = new JobSession({
+      ...this.settings,
       name: this.name,
       description: Buffer.from(this.name),
       accepted,
@@ -83,11 +90,11 @@ class Client {
     if (this.ending !== undefined) this.session[this.ending]();
   }
 
-  submit(count, ms, { threads = 1, memoryMib = 1, seconds = 4 * 3_600, padding = 0 } = {}) {
+  submit(count, ms, { threads = 1, memoryMib = 1, gpus = 0, seconds = 4 * 3_600, padding = 0, ...settings } = {}) {
     for (let done = 0; done < count; done++) {
       const task = {
         input: `${ms} ms, task ${this.tasks.length}${" ".repeat(padding)}`,
-        resources: { threads, memoryMib, seconds },
+        resources: { threads, memoryMib, gpus, seconds, ...settings },
       };
       this.tasks.push(task);
       this.session.submit(Buffer.from(task.input), task.resources);
@@ -142,13 +149,13 @@ export class SimulatedLab {
     this.restart();
   }
 
-  addMachine(threads, memoryMib = 1_024) {
-    this.machines.push(new Machine(this, `pc-${this.machines.length}`, { threads, memoryMib }));
+  addMachine(threads, memoryMib = 1_024, gpus = 0) {
+    this.machines.push(new Machine(this, `pc-${this.machines.length}`, { threads, memoryMib, gpus }));
     return this.machines.at(-1);
   }
 
-  addJob(user, name = `job-${this.clients.length}`) {
-    this.clients.push(new Client(this, user, name));
+  addJob(user, name = `job-${this.clients.length}`, settings = {}) {
+    this.clients.push(new Client(this, user, name, settings));
     return this.clients.at(-1);
   }
 

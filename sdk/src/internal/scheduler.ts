@@ -2,6 +2,9 @@
 
 export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
+export { wholeOf } from "../private/blobs.ts";
+export { openJobEnvelope } from "../private/scheduled.ts";
+export { roundSteps } from "../private/spec.ts";
 export {
   hasEnded,
   type JobQuery,
@@ -10,25 +13,36 @@ export {
   SCHEDULER_JOBS_PATH,
 } from "../scheduler/job-list.ts";
 export { JobSession } from "../scheduler/job-session.ts";
-export { type MachineJob, MachineSession, type MachineTask, type Outcome } from "../scheduler/machine-session.ts";
 export {
+  type MachineJob,
+  MachineSession,
+  type MachineTask,
+  type Outcome,
+  type TaskRun,
+} from "../scheduler/machine-session.ts";
+export {
+  billedThreadsOf,
   type ClientMessage,
   clientMessageSchema,
+  type JobSettings,
   jobNameSchema,
   type MachineMessage,
   machineMessageSchema,
   NO_OFFER,
   type Obstacle,
   type Offer,
+  RESOURCES,
   type RefusalCode,
   type Resources,
   SCHEDULER_LIMITS,
   SCHEDULER_PATH,
   type TaskResult,
+  type TaskSettings,
   type ToClient,
   type ToMachine,
   WITHDRAWN,
 } from "../scheduler/messages.ts";
-export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads } from "../scheduler/payloads.ts";
+export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads, storageUrlOf } from "../scheduler/payloads.ts";
 export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
 export { type ReceivedInput, splitInput } from "../scheduler/task-input.ts";
+export { ownWords } from "../scripts/places.ts";

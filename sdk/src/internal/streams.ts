@@ -1,11 +1,13 @@
 // Like index.ts. It is separate because it loads all that posts and follows jobs.
 
 export { fitProgram } from "../node/files/stage.ts";
-export { isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
+export { honours, isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
+export type { ScheduledResult } from "../node/scheduler/job-codec.ts";
+export { runTrial } from "../node/scheduler/local-trial.ts";
 export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
 export { readScheduledLogs } from "../node/scheduler/read-logs.ts";
-export type { ScheduledResult } from "../node/scheduler/result-receiver.ts";
 export { newJobId, requireFittingMachine, ScheduledJob } from "../node/scheduler/scheduled-job.ts";
+export { type CheckTally, NO_CHECKS, SAMPLE } from "../node/scheduler/spot-checks.ts";
 export { type TaskTerms, termsOf } from "../node/scheduler/task-terms.ts";
 export { watchScheduledJob } from "../node/scheduler/watch-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";

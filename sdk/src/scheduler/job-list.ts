@@ -23,6 +23,7 @@ export interface JobSummary {
   readonly name: string;
   readonly user: string;
   readonly isOwn: boolean;
+  readonly isPrivate: boolean;
   /** As its user wrote it. */
   readonly title: string;
   readonly status: JobStatus;

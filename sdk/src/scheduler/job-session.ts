@@ -2,19 +2,18 @@ import { failure } from "../errors/failure.ts";
 import {
   type ClientMessage,
   clientMessageSchema,
+  type JobSettings,
   type Obstacle,
   type RefusalCode,
-  type Resources,
   SCHEDULER_LIMITS,
   type Send,
   type TaskResult,
+  type TaskSettings,
   type ToClient,
 } from "./messages.ts";
 
 /** A job that the session creates, unless it exists. */
-interface OwnJob {
-  /** What lists call it. */
-  readonly title?: string | undefined;
+interface OwnJob extends Partial<JobSettings> {
   /** What machines need to know to run its tasks. */
   readonly description: Uint8Array;
 }
@@ -78,11 +77,20 @@ export class JobSession {
     return this.#accepted;
   }
 
+  /** The index that the next task gets. */
+  get submitted(): number {
+    return this.#submitted;
+  }
+
   #opening(): [message: ClientMessage, description: Uint8Array] {
     const options = this.#options;
     const common = { job: options.name, fetched: this.#fetched };
     if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
-    return [{ type: "open", title: options.title ?? "", accepted: this.#accepted, ...common }, options.description];
+    const { title = "", budget, isPrivate, isMixed, checks, description } = options;
+    return [
+      { type: "open", title, budget, isPrivate, isMixed, checks, accepted: this.#accepted, ...common },
+      description,
+    ];
   }
 
   connect(send: Send<ClientMessage>): void {
@@ -99,12 +107,12 @@ export class JobSession {
   }
 
   /** @returns The task's index. */
-  submit(input: Uint8Array, resources: Resources): number {
+  submit(input: Uint8Array, settings: TaskSettings): number {
     const index = this.#submitted;
     if (this.#ending !== undefined || (this.#isOver && index >= this.#accepted)) {
       throw failure("ARGUMENT_INVALID", "The job takes no more tasks.");
     }
-    const message = { type: "submit", job: this.#options.name, index, ...resources } as const;
+    const message = { type: "submit", job: this.#options.name, index, ...settings } as const;
     requireValid(message, "A task's input", input);
     this.#submitted++;
     if (index >= this.#accepted) {
@@ -154,6 +162,7 @@ export class JobSession {
   #outcomeOf(message: Extract<ToClient, { type: "ended" | "refused" }>): JobOutcome {
     if (message.type === "refused") return { refusal: message.message, code: message.code };
     const missed = this.#missed + message.results - this.#fetched;
+    if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
     if (missed === 0) return { isCancelled: message.isCancelled };
     const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched earlier.`;
     return { refusal, code: "JOB_UNKNOWN" };

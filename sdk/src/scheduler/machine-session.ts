@@ -1,7 +1,9 @@
 import {
   type MachineMessage,
+  NO_OFFER,
   type Offer,
   OUTPUT_TOO_LARGE,
+  RESOURCES,
   type Resources,
   SCHEDULER_LIMITS,
   type Send,
@@ -13,13 +15,23 @@ export interface MachineJob {
   /** The server has authenticated this user. The name and the description are the user's own. */
   readonly user: string;
   readonly name: string;
+  readonly isPrivate: boolean;
   readonly description: Uint8Array;
 }
 
 export interface MachineTask extends Resources {
   readonly job: MachineJob;
   readonly index: number;
+  /** Whether a machine had it before, which may have stored a checkpoint. */
+  readonly isRepeated: boolean;
   readonly input: Uint8Array;
+}
+
+/** A task that a machine has begun. */
+export interface TaskRun {
+  stop(): void;
+  /** Undefined while its program is being loaded. */
+  progress(): { readonly micros: number; readonly isSaved: boolean } | undefined;
 }
 
 interface Result {
@@ -29,6 +41,8 @@ interface Result {
   readonly micros: number;
   /** The code does not tell, because it also marks outputs that have attachments. */
   readonly isFailure?: boolean | undefined;
+  /** Is called when the server needs the result no more. */
+  readonly onStored?: (() => void) | undefined;
 }
 
 /** A refusal is the reason why this machine does not run the task's job. */
@@ -39,10 +53,8 @@ export interface MachineSessionOptions {
   /**
    * Runs a task within its time limit, and calls `done` once, when its threads are free again. Without an outcome, the
    * task returns to the scheduler.
-   *
-   * @returns A function that stops the task.
    */
-  run(task: MachineTask, done: (outcome?: Outcome) => void): () => void;
+  run(task: MachineTask, done: (outcome?: Outcome) => void): TaskRun;
   /** Milliseconds of a monotonic clock. */
   now(): number;
 }
@@ -51,17 +63,19 @@ interface Held {
   readonly id: number;
   readonly task: MachineTask;
   readonly receivedAt: number;
-  stop?: () => void;
+  run?: TaskRun;
   result?: Result;
 }
 
 /** A task that was sent ahead returns after this time, because the task before it was not as short as expected. */
 const MAX_WAIT_MS = 1_000;
+const PROGRESS_MS = 5_000;
 
 /** The server refuses a message beyond its limits, and the machine would send it again on each connection. */
-function withinLimits({ code, output, micros, isFailure }: Result): Result {
+function withinLimits(result: Result): Result {
+  const { code, output, micros } = result;
   const most = SCHEDULER_LIMITS.payloadBytes;
-  if (output.length <= most) return { code: code >>> 0, output, micros, isFailure };
+  if (output.length <= most) return { ...result, code: code >>> 0 };
   const message = `The task's output has ${output.length} bytes, but the limit is ${most}.`;
   return { code: OUTPUT_TOO_LARGE, output: new TextEncoder().encode(message), micros, isFailure: true };
 }
@@ -74,7 +88,8 @@ export class MachineSession {
   readonly #waiting = new Set<Held>();
   /** Results wait here while many tasks do, so that they share a write and a commit. */
   readonly #unsent: Held[] = [];
-  readonly #used = { threads: 0, memoryMib: 0 };
+  readonly #used = { ...NO_OFFER };
+  #progressAt = 0;
   #offer: Offer;
   #send: Send<MachineMessage> | undefined;
 
@@ -95,7 +110,7 @@ export class MachineSession {
 
   /** Tasks that have started go on, also if they no longer fit. */
   setOffer(offer: Offer): void {
-    if (offer.threads === this.#offer.threads && offer.memoryMib === this.#offer.memoryMib) return;
+    if (RESOURCES.every((resource) => offer[resource] === this.#offer[resource])) return;
     this.#offer = offer;
     this.#send?.({ type: "offer", ...offer });
   }
@@ -106,7 +121,7 @@ export class MachineSession {
     for (const held of this.#held.values()) {
       if (held.result !== undefined) continue;
       this.#return(held, { type: "release", task: held.id });
-      held.stop?.();
+      held.run?.stop();
     }
   }
 
@@ -127,8 +142,8 @@ export class MachineSession {
     else if (message.type === "forget") this.#jobs.delete(message.job);
     else if (message.type === "drop") this.#drop(message.task);
     else {
-      const { task: id, job, index, threads, memoryMib, seconds } = message;
-      const task = { job: this.#jobs.get(job) as MachineJob, index, threads, memoryMib, seconds, input: payload };
+      const id = message.task;
+      const task = { ...message, job: this.#jobs.get(message.job) as MachineJob, input: payload };
       const held = { id, task, receivedAt: this.#options.now() };
       this.#held.set(id, held);
       this.#waiting.add(held);
@@ -136,7 +151,7 @@ export class MachineSession {
     this.#startTasks();
   }
 
-  /** Sends the results and returns the tasks that have waited too long. Call it a few times a second. */
+  /** Sends results and progress, and returns the tasks that have waited too long. Call it a few times a second. */
   tick(): void {
     this.#flush();
     const now = this.#options.now();
@@ -144,19 +159,25 @@ export class MachineSession {
       if (now - held.receivedAt > MAX_WAIT_MS) this.#return(held, { type: "release", task: held.id });
     }
     this.#startTasks();
+    if (now - this.#progressAt < PROGRESS_MS) return;
+    this.#progressAt = now;
+    for (const { id, run, result } of this.#held.values()) {
+      const progress = result === undefined ? run?.progress() : undefined;
+      if (progress !== undefined) this.#send?.({ type: "running", task: id, ...progress });
+    }
   }
 
   #startTasks(): void {
     for (const held of this.#waiting) {
-      const { threads, memoryMib } = held.task;
+      const { task } = held;
       const used = this.#used;
-      if (used.threads + threads > this.#offer.threads || used.memoryMib + memoryMib > this.#offer.memoryMib) return;
+      const lacks = (resource: keyof Offer): boolean =>
+        task[resource] > Math.max(0, this.#offer[resource] - used[resource]);
+      if (RESOURCES.some(lacks)) return;
       this.#waiting.delete(held);
-      used.threads += threads;
-      used.memoryMib += memoryMib;
-      held.stop = this.#options.run(held.task, (outcome) => {
-        used.threads -= threads;
-        used.memoryMib -= memoryMib;
+      for (const resource of RESOURCES) used[resource] += task[resource];
+      held.run = this.#options.run(task, (outcome) => {
+        for (const resource of RESOURCES) used[resource] -= task[resource];
         if (this.#held.get(held.id) === held) this.#finish(held, outcome);
         this.#startTasks();
       });
@@ -180,8 +201,8 @@ export class MachineSession {
 
   #report({ id, result }: Held): void {
     if (result === undefined) return;
-    const { output, ...facts } = result;
-    this.#send?.({ type: "result", task: id, ...facts }, output);
+    const { code, micros, isFailure, output } = result;
+    this.#send?.({ type: "result", task: id, code, micros, isFailure }, output);
   }
 
   #return(held: Held, message: MachineMessage): void {
@@ -195,6 +216,7 @@ export class MachineSession {
     if (held === undefined) return;
     this.#held.delete(id);
     this.#waiting.delete(held);
-    if (held.result === undefined) held.stop?.();
+    if (held.result === undefined) held.run?.stop();
+    else held.result.onStored?.();
   }
 }

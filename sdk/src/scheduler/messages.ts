@@ -1,5 +1,6 @@
 // The messages of a lab's scheduler. docs/design/scheduler.md explains their order.
 import { z } from "zod";
+import { GPU_THREADS } from "../runtimes/price.ts";
 
 /** The path at which a validator takes the WebSockets of clients and machines. */
 export const SCHEDULER_PATH = "/scheduler";
@@ -11,6 +12,8 @@ export const SCHEDULER_LIMITS = {
   headBytes: 1024 * 1024,
   threads: 1024,
   memoryMib: 2 ** 30,
+  gpus: 64,
+  avoidedMachines: 64,
   taskSeconds: 30 * 86_400,
   reasonLength: 500,
   titleLength: 200,
@@ -31,27 +34,52 @@ const title = z.string().max(SCHEDULER_LIMITS.titleLength);
 
 const offerSchema = z.object({
   threads: count.max(SCHEDULER_LIMITS.threads),
+  /** Of containers. A WebAssembly task reserves none, and a machine without containers offers none. */
   memoryMib: count.max(SCHEDULER_LIMITS.memoryMib),
+  gpus: count.max(SCHEDULER_LIMITS.gpus),
 });
-const resourcesSchema = z.object({
+const resourcesSchema = offerSchema.extend({
   threads: offerSchema.shape.threads.min(1),
-  memoryMib: offerSchema.shape.memoryMib.min(1),
   seconds: z.int().min(1).max(SCHEDULER_LIMITS.taskSeconds),
+});
+const taskSchema = resourcesSchema.extend({
+  /** The machines that must not run it. */
+  avoid: z.array(z.string().max(SCHEDULER_LIMITS.titleLength)).max(SCHEDULER_LIMITS.avoidedMachines).optional(),
+  /** In a job of checks: the position of the checked job's result that this task's result replaces. */
+  replaces: count.optional(),
+});
+const settingsSchema = z.object({
+  /** What lists call the job. */
+  title,
+  /** The most thread-microseconds that it may cost. */
+  budget: count.optional(),
+  /** Whether its payloads are encrypted. */
+  isPrivate: z.boolean().optional(),
+  /** Whether its tasks differ in their resources. */
+  isMixed: z.boolean().optional(),
+  /** Set if it repeats tasks of this job of the same user. Lists leave it out. */
+  checks: job.optional(),
 });
 
 /** What the scheduler's tasks may use of a machine. */
 export type Offer = z.infer<typeof offerSchema>;
-export const NO_OFFER: Offer = { threads: 0, memoryMib: 0 };
+export const NO_OFFER: Offer = { threads: 0, memoryMib: 0, gpus: 0 };
+export const RESOURCES = Object.keys(NO_OFFER) as readonly (keyof Offer)[];
 /** What a task needs, and its time limit. */
 export type Resources = z.infer<typeof resourcesSchema>;
+export type TaskSettings = z.infer<typeof taskSchema>;
+export type JobSettings = z.infer<typeof settingsSchema>;
+
+/** The threads that a task counts as, for quotas, budgets and fair shares. */
+export const billedThreadsOf = ({ threads, gpus }: Omit<Offer, "memoryMib">): number => threads + GPU_THREADS * gpus;
 
 export const clientMessageSchema = z.discriminatedUnion("type", [
   /** Creates a job or attaches to it, with the counts that the client has seen. The payload describes the job. */
-  z.object({ type: z.literal("open"), job, title, accepted: count, fetched: count }),
+  z.object({ type: z.literal("open"), job, ...settingsSchema.shape, accepted: count, fetched: count }),
   /** Attaches to a user's job for its results alone. */
   z.object({ type: z.literal("watch"), job, user: z.string(), fetched: count }),
   /** The payload is the task's input. */
-  z.object({ type: z.literal("submit"), job, index: count, ...resourcesSchema.shape }),
+  z.object({ type: z.literal("submit"), job, index: count, ...taskSchema.shape }),
   /** The job has this many tasks, and gets no more. */
   z.object({ type: z.literal("end"), job, tasks: count }),
   /** The task gets the result `WITHDRAWN`, unless it has one. */
@@ -75,6 +103,8 @@ export const machineMessageSchema = z.discriminatedUnion("type", [
     micros: count,
     isFailure: z.boolean().optional(),
   }),
+  /** Is repeated while a long task runs, with its time so far, and whether storage has a checkpoint of it. */
+  z.object({ type: z.literal("running"), task: count, micros: count, isSaved: z.boolean() }),
   /** The machine returns a task that has waited too long, or because it stops. */
   z.object({ type: z.literal("release"), task: count }),
   /** The machine returns a task that it has failed to run, or that its owner does not allow. */
@@ -86,7 +116,7 @@ export type MachineMessage = z.infer<typeof machineMessageSchema>;
 /** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine that suits it. */
 export type Obstacle = "quota" | "storage" | "machine";
 
-export type RefusalCode = "ARGUMENT_INVALID" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED";
+export type RefusalCode = "ARGUMENT_INVALID" | "BUDGET_TOO_SMALL" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED";
 
 export interface TaskResult {
   /** Counts a job's results in the order of their arrival. */
@@ -114,16 +144,22 @@ export type ToClient = { readonly job: string } & (
       readonly detail: string | undefined;
       readonly index: number | undefined;
     }
-  | { readonly type: "ended"; readonly isCancelled: boolean; readonly results: number }
+  | { readonly type: "ended"; readonly isCancelled: boolean; readonly isOverBudget: boolean; readonly results: number }
   | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }
 );
 
 export type ToMachine =
   /** The payload is the job's description. It comes before the job's first task on each connection. */
-  | { readonly type: "job"; readonly job: number; readonly user: string; readonly name: string }
+  | {
+      readonly type: "job";
+      readonly job: number;
+      readonly user: string;
+      readonly name: string;
+      readonly isPrivate: boolean;
+    }
   | { readonly type: "forget"; readonly job: number }
-  /** The payload is the task's input. */
-  | ({ readonly type: "run"; readonly task: number; readonly job: number; readonly index: number } & Resources)
+  /** The payload is the task's input. A repeated task was assigned before, so it may have a checkpoint. */
+  | (Record<"task" | "job" | "index", number> & { readonly type: "run"; readonly isRepeated: boolean } & Resources)
   /** The server has stored the task's result, or has withdrawn the task. */
   | { readonly type: "drop"; readonly task: number };
 

@@ -1,7 +1,9 @@
 // What clients and machines put into the payloads of the scheduler's messages. The scheduler itself reads none of it.
 import { z } from "zod";
+import { failure } from "../errors/failure.ts";
 import { transferLimit } from "../outages/limit.ts";
 import { throughOutage } from "../outages/retry.ts";
+import type { TaskCipher } from "../private/tasks.ts";
 import { decodeMessage, encodeMessage } from "../protocol/framing.ts";
 import type { Storage } from "../storage/storage.ts";
 import { SCHEDULER_LIMITS } from "./messages.ts";
@@ -16,15 +18,29 @@ export const ENCLOSED = { files: 64, bytes: 48 * 1024 } as const;
 
 const size = z.int().min(0).max(MAX_BYTES);
 
+const count = z.int().nonnegative();
+const hex = (digits: number) => z.templateLiteral(["0x", z.string().regex(new RegExp(`^[\\da-fA-F]{${digits}}$`))]);
+
 const HEADS = {
-  /** The bytes are the program. */
+  /** The bytes are a container's program. */
   job: z.object({
     type: z.literal("job"),
     /** The account that can free the tasks' files. */
-    requester: z.templateLiteral(["0x", z.string().regex(/^[\da-fA-F]{40}$/)]),
+    requester: hex(40),
     outputBytes: size,
     storesFiles: z.boolean(),
+    /** Set for WebAssembly, whose program is in storage, encrypted if it has a `secret`. */
+    sandbox: z
+      .object({
+        program: z.object({ cid: z.string(), size }),
+        secret: z.object({ key: hex(64), size }).optional(),
+        pages: count,
+        steps: count.optional(),
+      })
+      .optional(),
   }),
+  /** The description of a private job. The bytes are an age file: see private/scheduled.ts. */
+  envelope: z.object({ type: z.literal("envelope") }),
   /** The bytes end with the task's input region: see task-input.ts. */
   input: z.object({
     type: z.literal("input"),
@@ -35,48 +51,73 @@ const HEADS = {
   result: z.object({
     type: z.literal("result"),
     kind: z.enum(["halted", "trapped"]),
-    steps: z.int().nonnegative(),
+    code: z.uint32(),
+    steps: count,
+    /** Set for WebAssembly: how many bytes at the end are of its log. A container's output has its own trailer. */
+    logBytes: size.optional(),
     warnings: z.record(z.string(), z.string()).optional(),
   }),
 };
 
 const storedSchema = z.object({ type: z.literal("stored"), cid: z.string(), size });
+/** `task` is the index that the task has in the job that it was first submitted to. */
+const encryptedSchema = z.object({ type: z.literal("encrypted"), task: count });
+const PURPOSES = { job: "blob", envelope: "blob", input: "input", result: "result" } as const;
 
 type Kind = keyof typeof HEADS;
 export type PayloadHead<Type extends Kind = Kind> = z.infer<(typeof HEADS)[Type]>;
+
+export interface Decoded<Type extends Kind> {
+  readonly head: PayloadHead<Type>;
+  readonly bytes: Uint8Array;
+  /** In a private job, the task that it was encrypted for. */
+  readonly task?: number;
+}
+
+/** The storage service of the validator that runs a scheduler. */
+export const storageUrlOf = (validator: string): string => `${validator}/storage`;
 
 /** The Unix time until which storage keeps what a job stores now. */
 export const keptUntil = (): number => Math.floor(Date.now() / 1000) + KEPT_SECONDS;
 
 /** Encodes and decodes payloads. One that is too large for a message goes through storage, and the message names it. */
 export class Payloads {
+  /** Set for a private job. */
+  readonly cipher: TaskCipher | undefined;
   readonly #storage: Storage;
 
-  constructor(storage: Storage) {
+  constructor(storage: Storage, cipher?: TaskCipher) {
     this.#storage = storage;
+    this.cipher = cipher;
   }
 
-  /** @throws StorageError */
-  async encode(head: PayloadHead, bytes: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
-    const whole = encodeMessage(head, bytes);
+  /** @param task The one whose input or result it is. @throws StorageError */
+  async encode(head: PayloadHead, bytes: Uint8Array, signal: AbortSignal, task = 0): Promise<Uint8Array> {
+    const plain = encodeMessage(head, bytes);
+    const encrypted = this.cipher && (await this.cipher.encrypt({ purpose: PURPOSES[head.type], index: task }, plain));
+    const whole = encrypted ? encodeMessage({ type: "encrypted", task }, encrypted) : plain;
     if (whole.length <= SCHEDULER_LIMITS.payloadBytes) return whole;
     const { cid, size } = await this.#patiently(() => this.#storage.put(whole, { until: keptUntil(), signal }), signal);
     return encodeMessage({ type: "stored", cid, size });
   }
 
-  /** @throws StorageError, or another error if the payload is not of this kind. */
-  async decode<Type extends Kind>(
-    type: Type,
-    encoded: Uint8Array,
-    signal: AbortSignal,
-  ): Promise<{ readonly head: PayloadHead<Type>; readonly bytes: Uint8Array }> {
+  /** @throws StorageError, ConunError `JOB_PRIVATE`, or another error if the payload is not of this kind. */
+  async decode<Type extends Kind>(type: Type, encoded: Uint8Array, signal: AbortSignal): Promise<Decoded<Type>> {
     let message = decodeMessage(encoded);
     if (Object(message.said).type === "stored") {
       const { cid, size: maxBytes } = storedSchema.parse(message.said);
       const get = (): Promise<Uint8Array> => this.#storage.get(cid, { maxBytes, timeout: TRANSFER_MS, signal });
       message = decodeMessage(await this.#patiently(get, signal));
     }
-    return { head: HEADS[type].parse(message.said) as PayloadHead<Type>, bytes: message.payload };
+    const parse = ({ said, payload }: typeof message): Decoded<Type> => ({
+      head: HEADS[type].parse(said) as PayloadHead<Type>,
+      bytes: payload,
+    });
+    if (this.cipher === undefined) return parse(message);
+    const { task } = encryptedSchema.parse(message.said);
+    const plain = await this.cipher.decrypt({ purpose: PURPOSES[type], index: task }, message.payload);
+    if (plain !== undefined) return { ...parse(decodeMessage(plain)), task };
+    throw failure("JOB_PRIVATE", "The job is private, and was not encrypted with this account's key.");
   }
 
   #patiently<T>(action: () => Promise<T>, signal: AbortSignal): Promise<T> {

@@ -3,7 +3,7 @@ import { concat } from "@conun/vm/internal";
 import { rawCid } from "../storage/cid.ts";
 import type { PayloadHead } from "./payloads.ts";
 
-interface InputParts {
+export interface InputParts {
   /** A `job` payload, if the task has a program and limits of its own. */
   readonly description?: Uint8Array | undefined;
   /** The contents of input files that are not in storage. */

@@ -95,6 +95,7 @@ interface ScheduledWork extends Pick<JobSpec, "limits"> {
   readonly accounts: readonly string[];
   readonly program: Uint8Array;
   readonly threads: number;
+  readonly gpus: number;
 }
 
 interface ContainersParts {
@@ -228,16 +229,17 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   }
 
   /** As {@link refusalOf}, for a task of the lab's scheduler. */
-  refusalOfScheduled({ accounts, program, threads, limits }: ScheduledWork): Refusal | undefined {
+  refusalOfScheduled({ accounts, program, threads, gpus, limits }: ScheduledWork): Refusal | undefined {
     const { config, directory, policy } = this.parts;
     const judge = (decoded: ContainerProgram, machine: ContainerMachine): Refusal | undefined => {
       const { resources } = containerTraits(decoded);
-      if (resources.threads !== threads || resources.gpus > 0)
+      if (resources.threads !== threads || resources.gpus !== gpus)
         return refuse("resources-lacking", "the scheduler has not reserved the program's threads or GPUs");
       return (
         judgeLists(accounts, containerProgramId(program), policy) ??
         judgeContainerNeeds({ limits }, decoded, machine, config) ??
-        judgeLimits(limits, policyForTimed(policy, resources))
+        judgeLimits(limits, policyForTimed(policy, resources)) ??
+        this.#gpus?.refusalOf(resources)
       );
     };
     return judgeScheduledUser(accounts, config, directory().current) ?? this.#judgeProgram(program, judge);

@@ -127,35 +127,17 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async parts({ id, spec, hint }: MaterialJob, signal: AbortSignal): Promise<Parts> {
-    const { blocks, sharing, storages, jobData, log, timeoutMs: timeout } = this.#parts;
+    const { storages, jobData, timeoutMs: timeout } = this.#parts;
     const { providers } = await attempt("manifest-unavailable", signal, async () => parseManifestUri(hint));
-    const plain = storages.reader(providers);
     const keeping = (from: Storage): Storage => (isProvable(spec) ? jobData.keeping(id, from) : from);
-    const storage = keeping(plain);
+    const storage = keeping(storages.reader(providers));
     const lasting = { providers, timeout };
     const options = { ...lasting, signal };
     const manifest = await attempt("manifest-unavailable", signal, () =>
       fetchJobManifest(hint, spec, storage, options),
     );
     const privateJob = isPrivate(spec) ? await this.#openEnvelope(spec, manifest) : undefined;
-    const { size } = manifest.program;
-    const tell = () =>
-      log?.info(
-        { job: id },
-        `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`,
-      );
-    const { keepBlock } = blocks?.optionsFor(size, tell) ?? {};
-    const large = {
-      keepBlock,
-      ...(keepBlock && sharing?.optionsFor(providers, keepBlock, signal)),
-      timeout: timeoutFor(size, timeout),
-    };
-    const program = await attempt("program-unavailable", signal, () =>
-      fetchProgram(manifest.program, keeping(this.#recent.sharing(manifest.program.cid, plain)), {
-        ...options,
-        ...large,
-      }),
-    );
+    const program = await this.fetchProgram(manifest.program, { job: id, providers }, signal, keeping);
     const reader = await attempt("inputs-unavailable", signal, async () => {
       const index = await storage.get(manifest.inputs.cid, { ...lasting, maxBytes: MAX_INDEX_BYTES });
       const get: typeof storage.get = (cid, given) =>
@@ -163,6 +145,32 @@ export class JobLibrary {
       return openInputs(index, spec.tasksRoot, Object.assign(Object.create(storage), { get }), lasting);
     });
     return { manifest, providers, program, reader, privateJob };
+  }
+
+  /** A large program comes from this worker's earlier jobs and from other workers too. @throws MaterialError */
+  fetchProgram(
+    stored: JobManifest["program"],
+    { job, providers }: ProgramSource,
+    signal: AbortSignal,
+    keeping = (from: Storage): Storage => from,
+  ): Promise<Uint8Array> {
+    const { blocks, sharing, storages, log, timeoutMs } = this.#parts;
+    const { cid, size } = stored;
+    const tell = () =>
+      log?.info(
+        { job },
+        `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`,
+      );
+    const { keepBlock } = blocks?.optionsFor(size, tell) ?? {};
+    const shared = keepBlock && sharing?.optionsFor(providers, keepBlock, signal);
+    const options = { providers, signal, keepBlock, ...shared, timeout: timeoutFor(size, timeoutMs) };
+    const storage = keeping(this.#recent.sharing(cid, storages.reader(providers)));
+    return attempt("program-unavailable", signal, () => fetchProgram(stored, storage, options));
+  }
+
+  /** @throws MaterialError */
+  loadSandboxed(program: Uint8Array, source: ProgramSource, signal: AbortSignal): Promise<Executable> {
+    return attempt("program-invalid", signal, () => this.load(this.#wasm, program, source, signal));
   }
 
   async #openEnvelope(spec: JobSpec, manifest: JobManifest): Promise<PrivateJob> {

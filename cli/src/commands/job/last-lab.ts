@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { LoadedProgram } from "@conun/sdk";
+import type { Measurement } from "@conun/sdk/internal";
 import type { Names } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
@@ -14,6 +15,8 @@ export interface Lab {
   /** The one with the scheduler. */
   readonly validator: string;
   readonly program: LoadedProgram;
+  /** What the trial of a WebAssembly program has found. */
+  readonly measured?: Measurement | undefined;
   /** The files that its script imports from the user's folder. */
   readonly imports?: readonly string[];
 }

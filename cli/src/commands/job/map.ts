@@ -53,7 +53,7 @@ import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
 import { postedOf } from "./reuse/select.ts";
 import { collectScheduled } from "./scheduler/collect.ts";
 import { runOne } from "./scheduler/run.ts";
-import { GUARANTEE } from "./scheduler/source.ts";
+import { guaranteeFor } from "./scheduler/source.ts";
 import { prepareScheduled, type Submission } from "./scheduler/submit.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -133,7 +133,7 @@ export async function mapCommand(
       return;
     }
     await (isScheduled ? job.store(context) : rememberComparison(job.id, options));
-    const guarantee = isScheduled ? GUARANTEE : await job.guarantee(context).catch(() => undefined);
+    const guarantee = isScheduled ? guaranteeFor(job) : await job.guarantee(context).catch(() => undefined);
     const into = plan?.out === undefined ? "" : ` --out ${argumentText(plan.out)}`;
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${wordsFor(context).job(job.id)}${into}`;
     context.out.result({ ok: true, jobId: job.id, ...seeded, detached: true, guarantee, reused: posted.reused }, text);

@@ -1,14 +1,11 @@
 /** `conun job map --stream` in a lab with a scheduler: docs/design/scheduler.md. */
 
 import { addAbortListener } from "node:events";
-import type { LoadedProgram } from "@conun/sdk";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
-import { readNames } from "@conun/sdk/internal/status";
-import { isSchedulable, ScheduledJob, schedulerOf } from "@conun/sdk/internal/streams";
-import type { Conun } from "@conun/sdk/node";
+import { type CheckTally, NO_CHECKS, ScheduledJob } from "@conun/sdk/internal/streams";
 import type { Context } from "../../globals.ts";
-import { type AppendOptions, isForOneJob } from "./append.ts";
+import type { AppendOptions } from "./append.ts";
 import { readRequests, tellFailure } from "./append-requests.ts";
 import { Bundler, type Deliver } from "./bundles/bundler.ts";
 import { type BundleOptions, callsToBundle } from "./bundles/eligibility.ts";
@@ -18,7 +15,8 @@ import { estimateOptions } from "./options.ts";
 import { warnOnce } from "./plan/warnings.ts";
 import { updateRecord } from "./record/record.ts";
 import { detached, left } from "./results/collect.ts";
-import { trustText } from "./scheduler/source.ts";
+import { scheduledOptions } from "./scheduler/choose.ts";
+import { tallyText, trustText } from "./scheduler/source.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
 import type { Reader } from "./stream-reader.ts";
@@ -30,35 +28,23 @@ interface Scheduling extends Lab {
   readonly reader: Reader;
 }
 
-/** The lab whose scheduler runs the command's job. Undefined if the job goes to the market. */
-export async function labFor(
-  { dryRun, signal }: Context,
-  conun: Conun,
-  program: LoadedProgram,
-  options: Options,
-): Promise<Lab | undefined> {
-  if (dryRun || isForOneJob(options) || options.compare !== undefined) return undefined;
-  const job = estimateOptions(options);
-  if (!isSchedulable(program.traits, job)) return undefined;
-  const names = await readNames(conun.client, signal);
-  const validator = schedulerOf(names.directory, job.pool);
-  return validator === undefined ? undefined : { conun, names, validator, program };
-}
-
 /** Runs the inputs and all appended tasks as one job. @returns False if the reader has cancelled it. */
 export async function runScheduled(given: Context, parts: Scheduling, options: Options): Promise<boolean> {
-  const { conun, names, validator, program, imports = [], inputs, reader } = parts;
+  const { conun, names, validator, program, measured, imports = [], inputs, reader } = parts;
   const invalid = new AbortController();
   const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
   const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
   const { allowSecret, append, saveFiles } = options;
   const appends = append !== undefined || undefined;
-  const calls = await callsToBundle(inputs, program.name, options);
+  const sharesProcess = options.ownProcess === true && !program.traits.isDeterministic;
+  const calls = sharesProcess ? await callsToBundle(inputs, program.name, options) : undefined;
   const announced = Promise.withResolvers<void>();
   const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
-  const chosen = { name: defaultJobName(program, {}), ...estimateOptions(options), allowSecret };
+  const chosen = { name: defaultJobName(program, {}), ...scheduledOptions({ options }), measured, allowSecret };
+  // The calls of an executor share their process, so a second run may rightly give another result.
+  const isChecked = options.check !== 0 && !sharesProcess;
   const job: ScheduledJob = new ScheduledJob({
-    ...{ validator, program, client: conun.client, isDetachable: !appends },
+    ...{ validator, program, client: conun.client, isDetachable: !appends, isChecked },
     options: { ...chosen, onWarning: warnOnce(context), signal: given.signal },
     // The reader needs the job's id before the first result.
     onResult: (result) => announced.promise.then(() => bundler?.receive(result) ?? deliver(result)),
@@ -66,7 +52,14 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   using _ = addAbortListener(unwanted, () => job.cancel(unwanted.reason));
   using bundler = calls && new Bundler(job, estimateOptions(options), deliver);
   const pool = names.directory?.pool?.id ?? 0;
-  const posted = { event: "posted", jobId: job.id, guarantee: trustText(names), pool, trusted: true, appends };
+  const posted = {
+    event: "posted",
+    jobId: job.id,
+    guarantee: trustText(names, options.private),
+    pool,
+    trusted: true,
+    appends,
+  };
   try {
     if (calls === undefined) job.addAll(inputs.read(), inputs.count);
     const tasks = bundler ?? job;
@@ -94,14 +87,18 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
     if (!reader.gone.aborted) throw error;
   }
   const isComplete = !reader.gone.aborted;
-  await tellEnd(context, job.micros, isComplete);
+  await tellEnd(context, job.micros, isComplete, job.checks);
   return isComplete;
 }
 
 /** The last events of a scheduler's job. */
-export async function tellEnd(context: Context, micros: number, isComplete: boolean): Promise<void> {
+export async function tellEnd(
+  context: Context,
+  micros: number,
+  isComplete: boolean,
+  tally: CheckTally = NO_CHECKS,
+): Promise<void> {
   const spent = weiOfThreadMicros(micros);
   await tell(context, { event: "cost", spent, most: spent });
-  if (isComplete)
-    await tell(context, { event: "done", evidence: "unchecked; 0 results checked", ...usageFields(context, spent) });
+  if (isComplete) await tell(context, { event: "done", evidence: tallyText(tally), ...usageFields(context, spent) });
 }

@@ -30,14 +30,14 @@ import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { finalityOf } from "./results/finality.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
-import { trapOf } from "./results/outcomes.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
-import { labFor, runScheduled } from "./scheduled.ts";
+import { runScheduled } from "./scheduled.ts";
+import { labFor } from "./scheduler/choose.ts";
 import { cancelJob } from "./settle/cancel.ts";
-import { progressEvents, resultFields, tell, tellResult, usageFields } from "./stream-events.ts";
+import { progressEvents, tell, tellResult, usageFields } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
-import { base64Of } from "./stream-output.ts";
 import { watchReader } from "./stream-reader.ts";
+import { reviewTrial } from "./stream-review.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { chooseSeed } from "./submit/job-seed.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
@@ -82,8 +82,11 @@ export async function streamCommand(given: Context, program: string, options: St
       await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
-    const lab = await labFor(context, conun, staged, options);
+    const lab = await labFor(context, conun, { program: staged, inputs, options });
     if (lab !== undefined) {
+      const tried = lab.measured?.results;
+      if (options.review && tried)
+        await reviewTrial(context, reader, { tried, saves: options.saveFiles !== undefined });
       isComplete = await runScheduled(given, { ...lab, imports, inputs, reader }, options);
       if (!isComplete || !isKeyed(opened, options)) return;
       owned.move();
@@ -92,18 +95,10 @@ export async function streamCommand(given: Context, program: string, options: St
     }
     const review: JobOrder["review"] = async ({ tried = [], trial, spec }) => {
       if (options.review !== true) return;
-      const written = tried.flatMap((one) => [...splitOutput(one.output).files.keys()].map((name) => [one.task, name]));
-      const { directory } = written.length > 0 ? await readNames(conun.client, context.signal) : {};
-      const unsaved = savingFolder(options, spec, directory?.trusted === true) === undefined ? written : [];
-      const results = tried.map((one) => ({
-        ...resultFields(one.task, { ...one, trap: trapOf(one) }),
-        stdoutBase64: base64Of(splitOutput(one.output).stdout),
-      }));
-      const running = trial && [...trial.running.keys()];
-      await Promise.all([
-        reader.approval(context.signal),
-        tell(context, { event: "trial", results, running, unsaved }),
-      ]);
+      const hasFiles = tried.some(({ output }) => splitOutput(output).files.size > 0);
+      const { directory } = hasFiles ? await readNames(conun.client, context.signal) : {};
+      const saves = savingFolder(options, spec, directory?.trusted === true) !== undefined;
+      await reviewTrial(context, reader, { tried, saves, running: trial && [...trial.running.keys()] });
     };
     let hasTrial = false;
     const onTrial = (): void => {

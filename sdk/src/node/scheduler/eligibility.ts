@@ -2,16 +2,23 @@ import { type Directory, isNetworkPool } from "../../access/directory.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 
-/** The options that the scheduler's jobs honour. The others are about claims, checks, money or encryption. */
-const HONOURED: readonly (keyof MapOptions)[] = ["limits", "name", "pool", "seed"];
+/** The options that the scheduler's jobs honour. The others are about claims, audits, prices or segments. */
+const HONOURED: ReadonlySet<string> = new Set<keyof MapOptions>([
+  ...(["budget", "limits", "measured", "name", "pool", "private", "seed"] as const),
+  ...(["compareIgnore", "tolerance", "trial", "trialMayFail"] as const),
+]);
 
 const isSet = (value: unknown): boolean =>
   typeof value === "object" && value !== null ? Object.values(value).some(isSet) : value !== undefined;
 
-/** Whether a scheduler could run a job as its options ask. */
-export function isSchedulable({ isDeterministic, resources }: ProgramTraits, options: MapOptions): boolean {
-  if (isDeterministic || resources.gpus > 0 || options.limits?.steps !== undefined) return false;
-  return Object.entries(options).every(([name, value]) => HONOURED.includes(name as keyof MapOptions) || !isSet(value));
+export const honours = (options: MapOptions): boolean =>
+  Object.entries(options).every(([name, value]) => HONOURED.has(name) || !isSet(value));
+
+/** Whether a scheduler could run a job as its options ask. A WebAssembly job needs the `measured` of `runTrial`. */
+export function isSchedulable({ isDeterministic }: ProgramTraits, options: MapOptions): boolean {
+  const { limits, measured } = options;
+  const isShort = measured !== undefined && (measured.segments ?? measured.trial) === undefined;
+  return (isDeterministic ? isShort : limits?.steps === undefined) && honours(options);
 }
 
 /** The validator with the scheduler of a job's pool, if there is one. */

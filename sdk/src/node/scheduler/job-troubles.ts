@@ -11,6 +11,8 @@ import { steadyNow } from "../../steady-time.ts";
 import type { LinkEvents } from "./link.ts";
 
 const HINTS: Partial<Record<RefusalCode, string>> = {
+  BUDGET_TOO_SMALL:
+    "Repeat the command with a larger budget. With the same --out, it computes only the missing results.",
   JOB_PRIVATE: "Ask the job's user for its results.",
   JOB_UNKNOWN: "Repeat the job's command to compute its results again.",
 };

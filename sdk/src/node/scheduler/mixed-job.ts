@@ -1,4 +1,5 @@
 import type { TaskInput } from "@conun/vm";
+import { failure } from "../../errors/failure.ts";
 import { holdFiles } from "../../files/holds.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import type { JobId } from "../../protocol/primitives.ts";
@@ -7,7 +8,7 @@ import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.t
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
-import { ENCLOSED, keptUntil } from "../../scheduler/payloads.ts";
+import { ENCLOSED, keptUntil, storageUrlOf } from "../../scheduler/payloads.ts";
 import { totalSize } from "../../sizes.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import type { Storage } from "../../storage/storage.ts";
@@ -49,10 +50,11 @@ export class MixedJob implements AsyncDisposable {
   readonly #published = new WeakMap<NonNullable<LoadedProgram["publish"]>, Promise<void>>();
   readonly #waiting = new Map<number, PromiseWithResolvers<StreamResult>>();
   #job: ScheduledJob | undefined;
+  #isPrivate: boolean | undefined;
 
   constructor(parts: MixedJobParts) {
     this.#parts = parts;
-    this.#storage = httpStorage({ url: `${parts.validator}/storage` });
+    this.#storage = httpStorage({ url: storageUrlOf(parts.validator) });
   }
 
   /**
@@ -63,11 +65,20 @@ export class MixedJob implements AsyncDisposable {
   async add(work: Work, given: TaskInputs): Promise<AddedTask> {
     const { program, options } = work;
     const { signal } = options;
-    const { inputs, files, upload } = await collectFiles(program, searchedInputs(given, options), false);
+    const { inputs, files, upload } = await collectFiles(
+      program,
+      searchedInputs(given, options),
+      options.private === true,
+    );
     const input = await firstTask(inputs, program.name);
-    const enclosed = isEnclosable(files()) ? await program.readFiles?.(files()) : undefined;
+    // The files of a private task are named by their ciphertext.
+    const enclosed = isEnclosable(files()) && !options.private ? await program.readFiles?.(files()) : undefined;
     await Promise.all([this.#publish(work), enclosed ?? upload(this.#storage, signal)]);
     signal?.throwIfAborted();
+    this.#isPrivate ??= options.private === true;
+    if (this.#isPrivate !== (options.private === true)) {
+      throw failure("ARGUMENT_INVALID", "The tasks of one workflow must be all private, or all public.");
+    }
     this.#job ??= this.#start(program);
     const job = this.#job;
     const hold = { jobId: job.id, until: keptUntil() };
@@ -104,7 +115,8 @@ export class MixedJob implements AsyncDisposable {
     const { client, validator, name, onWarning, onFailure } = this.#parts;
     const { signal } = this.#cancelled;
     const onResult = async (result: StreamResult): Promise<void> => this.#waiting.get(result.index)?.resolve(result);
-    const job = new ScheduledJob({ client, validator, program, options: { name, onWarning, signal }, onResult });
+    const options = { name, private: this.#isPrivate, onWarning, signal };
+    const job = new ScheduledJob({ client, validator, program, options, isChecked: false, isMixed: true, onResult });
     job.done.catch((error: unknown) => {
       if (!signal.aborted) onFailure(error);
       for (const { reject } of this.#waiting.values()) reject(error);

@@ -1,4 +1,6 @@
 import { sleep } from "../../abort.ts";
+import type { Client } from "../../client/client.ts";
+import { failure } from "../../errors/failure.ts";
 import { scheduledLogsOf } from "../../logs/http.ts";
 import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
 import { throughOutage } from "../../outages/retry.ts";
@@ -14,10 +16,16 @@ const LAST_POLLS = 3;
 
 /** The logs of a scheduler's job, as `Job.logs` gives those of the market's. @throws StorageError */
 export async function* readScheduledLogs(
+  client: Client,
   validator: string,
   job: JobSummary,
   { task, follow = false, signal }: Pick<LogOptions, "task" | "follow"> & { readonly signal: AbortSignal },
 ): AsyncGenerator<LogEntry, void, undefined> {
+  if (job.isPrivate && !job.isOwn)
+    throw failure("JOB_PRIVATE", "The job is private, so only its user can read its logs.");
+  const cipher = job.isPrivate
+    ? await (await import("../../private/scheduled.ts")).cipherOfOwnJob(client, job.name)
+    : undefined;
   const feed = new LogFeed(scheduledLogsOf(validator, job), { task, onlyEnds: false });
   const runs = new LogRuns();
   const counts = new Map<number, number>();
@@ -42,7 +50,7 @@ export async function* readScheduledLogs(
             run,
           };
         };
-        const { end, entries = [] } = (await runs.take(chunk, originOf)) ?? {};
+        const { end, entries = [] } = (await runs.take(chunk, originOf, cipher)) ?? {};
         if (end?.seconds !== undefined) ended.add(chunk.task);
         yield* entries;
       }

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
-import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
@@ -16,19 +15,27 @@ import { resolveOptions } from "../../requester/plan/resolve.ts";
 import { warn } from "../../requester/request/accept.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
 import { JobSession } from "../../scheduler/job-session.ts";
-import { type Obstacle, type Resources, SCHEDULER_LIMITS, type TaskResult } from "../../scheduler/messages.ts";
+import {
+  billedThreadsOf,
+  type Obstacle,
+  type Resources,
+  SCHEDULER_LIMITS,
+  type TaskResult,
+} from "../../scheduler/messages.ts";
 import { describeObstacle, MAX_DETAIL } from "../../scheduler/obstacles.ts";
 import { keptUntil } from "../../scheduler/payloads.ts";
-import { joinInput } from "../../scheduler/task-input.ts";
 import { shortLine } from "../../short-text.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
+import { CheckJob, type CheckJobParts } from "./check-job.ts";
+import { FirstFailures } from "./first-failures.ts";
+import { JobCodec, type ScheduledResult } from "./job-codec.ts";
 import { failureOf, givingUp } from "./job-troubles.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
-import { termsOf, type Work } from "./task-terms.ts";
+import { type CheckTally, NO_CHECKS, SpotChecks } from "./spot-checks.ts";
+import { budgetOf, termsOf, type Work } from "./task-terms.ts";
 
 export interface ScheduledJobParts extends ResultReceiverParts {
-  readonly client: Client;
   readonly program: LoadedProgram;
   /** The signal cancels the job, or detaches this client from it. */
   readonly options: MapOptions;
@@ -36,6 +43,10 @@ export interface ScheduledJobParts extends ResultReceiverParts {
   readonly id?: JobId;
   /** Whether the job goes on without this client, once the server has all its tasks. */
   readonly isDetachable?: boolean;
+  /** Whether it gets spot checks, as it does by default. */
+  readonly isChecked?: boolean;
+  /** Whether it gets tasks with programs and limits of their own. */
+  readonly isMixed?: boolean;
 }
 
 /** A task with a program and limits of its own. */
@@ -51,6 +62,8 @@ export interface OwnTask extends Work {
 const MAX_UNACCEPTED = 1_024;
 /** How long a cancelled job waits for the server's confirmation. */
 const CANCELLING_MS = 5_000;
+/** Spot checks may use this part of a budget. */
+const CHECKS_SHARE = 0.05;
 
 export const newJobId = (): JobId => toHex(randomBytes(32)) as JobId;
 
@@ -61,9 +74,9 @@ export class ScheduledJob {
   readonly done: Promise<void>;
   /** Whether the job goes on although {@link done} has rejected. */
   isDetached = false;
-  /** The thread-microseconds that its results have cost so far. */
-  micros = 0;
   readonly #parts: ScheduledJobParts;
+  readonly #codec: JobCodec;
+  readonly #checks: SpotChecks | undefined;
   readonly #receiver: ResultReceiver;
   readonly #resources: Resources;
   readonly #seed: JobSeed;
@@ -75,27 +88,44 @@ export class ScheduledJob {
   readonly #numbers = new Map<number, number>();
   readonly #withdrawn = new Set<number>();
   readonly #own = new Map<number, OwnTask>();
+  #firstFailures: FirstFailures | undefined;
+  #description: Uint8Array = new Uint8Array(0);
   #session: JobSession | undefined;
   #link: SchedulerLink | undefined;
   /** Resolves when all earlier messages are with the session. */
   #sending: Promise<unknown>;
   #onAccepted = (): void => undefined;
   #count = 0;
+  #micros = 0;
   #isSealed = false;
 
   constructor(parts: ScheduledJobParts) {
-    const { id = newJobId(), options } = parts;
+    const { id = newJobId(), client, validator, options, isChecked = true } = parts;
+    const { signal } = this.#cancelled;
+    const codec = new JobCodec({ client, validator, name: id, isPrivate: options.private === true, signal });
+    const checking = { count: () => this.#count, openJob: () => this.#openChecks(), onFailure: this.cancel.bind(this) };
     this.id = id;
     this.#parts = parts;
-    this.#receiver = new ResultReceiver(parts, {
-      signal: this.#cancelled.signal,
-      abort: (reason) => this.#leave(reason),
-    });
+    this.#codec = codec;
+    this.#checks = isChecked ? new SpotChecks({ ...parts, ...checking, codec }) : undefined;
+    this.#receiver = new ResultReceiver(
+      { codec, options, onResult: (result, received) => this.#deliver(result, received) },
+      { signal, abort: (reason) => this.#leave(reason) },
+    );
     this.#seed = chooseSeed(undefined, options);
     this.#resources = termsOf(parts).resources;
     this.#sending = this.#orCancel(this.#open());
     this.done = this.#run();
     this.done.catch(() => undefined);
+  }
+
+  /** The thread-microseconds that its results and checks have cost so far. */
+  get micros(): number {
+    return this.#micros + this.checks.micros;
+  }
+
+  get checks(): CheckTally {
+    return this.#checks?.tally ?? NO_CHECKS;
   }
 
   /** Resolves when the server has all tasks, and knows that no more come. Rejects if the job is cancelled first. */
@@ -106,14 +136,21 @@ export class ScheduledJob {
 
   /** Adds this many tasks, which may have files. They are read as the server stores them. */
   addAll(given: TaskInputs, count: number): void {
-    const { client, program, options } = this.#parts;
+    const { client, validator, program, options } = this.#parts;
     const { signal } = this.#cancelled;
+    const { storage } = this.#codec;
+    const mayFail = program.traits.isDeterministic || options.trial === false || options.trialMayFail;
     let number = this.#count;
     this.#count += count;
+    if (!mayFail) this.#firstFailures ??= new FirstFailures(validator, this.id);
     this.#inTurn(async (session) => {
-      const { inputs, files, upload } = await collectFiles(program, searchedInputs(given, options), false);
-      await upload(this.#receiver.storage, signal);
-      await holdFiles(client, this.#receiver.storage, { jobId: this.id, until: keptUntil() }, files(), signal);
+      const { inputs, files, upload } = await collectFiles(
+        program,
+        searchedInputs(given, options),
+        options.private === true,
+      );
+      await upload(storage, signal);
+      await holdFiles(client, storage, { jobId: this.id, until: keptUntil() }, files(), signal);
       for await (const input of inputs) {
         const index = await this.#submit(session, number++, await readTask(toTask(input, program.name)));
         while (index - session.accepted > MAX_UNACCEPTED && !signal.aborted) {
@@ -171,22 +208,17 @@ export class ScheduledJob {
     else setTimeout(this.#ended.resolve, CANCELLING_MS).unref();
   }
 
-  #describe(work: Work): Promise<Uint8Array> {
-    const { outputBytes, storesFiles } = termsOf(work);
-    const head = { type: "job", requester: signing(this.#parts.client).address, outputBytes, storesFiles } as const;
-    return this.#receiver.payloads.encode(head, work.program.bytes, this.#cancelled.signal);
-  }
-
   async #open(): Promise<void> {
     const { validator, program, options } = this.#parts;
     const { signal } = this.#cancelled;
-    await program.publish?.(this.#receiver.storage, { ...options, signal });
-    const description = await this.#describe(this.#parts);
+    await program.publish?.(this.#codec.storage, { ...options, signal });
+    this.#description = await this.#codec.describeJob(this.#parts);
     signal.throwIfAborted();
     this.#session = new JobSession({
       name: this.id,
-      title: options.name?.slice(0, SCHEDULER_LIMITS.titleLength),
-      description,
+      isMixed: this.#parts.isMixed,
+      title: options.private ? "" : (options.name ?? "").slice(0, SCHEDULER_LIMITS.titleLength),
+      ...this.#settings(this.#checks === undefined ? 1 : 1 - CHECKS_SHARE),
       onAccepted: (isSealed) => this.#noteAccepted(isSealed),
       onResult: (result, output) => this.#receive(result, output),
       onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),
@@ -203,6 +235,18 @@ export class ScheduledJob {
     );
   }
 
+  #openChecks(): CheckJob {
+    const { validator } = this.#parts;
+    return new CheckJob({ validator, name: newJobId(), checks: this.id, ...this.#settings(CHECKS_SHARE) });
+  }
+
+  /** What the job shares with that of its checks. @param share Of the budget. */
+  #settings(share: number): Pick<CheckJobParts, "budget" | "description" | "isPrivate"> {
+    const { options } = this.#parts;
+    const whole = budgetOf(options);
+    return { description: this.#description, isPrivate: options.private, budget: whole && Math.floor(share * whole) };
+  }
+
   #noteAccepted(isSealed: boolean): void {
     this.#isSealed = isSealed;
     // The refusal of a job that cannot be paid arrives just before, and cancels it first.
@@ -217,6 +261,8 @@ export class ScheduledJob {
     if (signal?.aborted) onAbort();
     await this.#ended.promise;
     await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#receiver.delivered]);
+    await abortable(Promise.resolve(this.#checks?.decided()), this.#cancelled.signal).catch(() => undefined);
+    await this.#checks?.[Symbol.asyncDispose]();
     signal?.removeEventListener("abort", onAbort);
     this.#cancelled.signal.throwIfAborted();
   }
@@ -243,10 +289,10 @@ export class ScheduledJob {
   async #submit(session: JobSession, number: number, input: TaskInput): Promise<number> {
     const region = inputRegion({ ...input, seed: input.seed ?? deriveSeed(input, number, this.#seed) });
     const own = this.#own.get(number);
-    const description = own && (await this.#describe(own));
-    const { head, bytes } = joinInput({ description, enclosed: own?.enclosed, region });
-    const payload = await this.#receiver.payloads.encode(head, bytes, this.#cancelled.signal);
+    const description = own && (await this.#codec.describe(own));
+    const payload = await this.#codec.encodeInput(session.submitted, { description, enclosed: own?.enclosed, region });
     const index = session.submit(payload, this.#resourcesOf(number));
+    this.#checks?.noteInput(number, payload);
     this.#indexes.set(number, index);
     this.#numbers.set(index, number);
     return index;
@@ -266,11 +312,16 @@ export class ScheduledJob {
     const { index } = result;
     // A job that is resumed has results of tasks that were not added again yet.
     const number = this.#numbers.get(index) ?? index;
-    this.micros += result.micros;
+    this.#micros += result.micros;
     this.#forget(number, index);
     const receiving = this.#receiver.receive(this.#withdrawn.delete(index) ? undefined : number, result, encoded);
     // The server confirms a cancellation only after the job's last result.
     return receiving.catch((error: unknown) => (this.isDetached ? Promise.reject(error) : undefined));
+  }
+
+  async #deliver(result: ScheduledResult, received: TaskResult): Promise<void> {
+    await (this.#checks?.receive(result, received) ?? this.#parts.onResult(result));
+    await this.#firstFailures?.note(result, this.#count, this.#cancelled.signal).catch(this.cancel.bind(this));
   }
 
   #forget(number: number, index: number): void {
@@ -295,8 +346,8 @@ export class ScheduledJob {
     const { client } = this.#parts;
     const { options } = work;
     if (obstacle === "quota") {
-      const { threads, seconds } = termsOf(work).resources;
-      const hours = Number(((threads * seconds) / 3_600).toPrecision(2));
+      const { resources } = termsOf(work);
+      const hours = Number(((billedThreadsOf(resources) * resources.seconds) / 3_600).toPrecision(2));
       throw failure(
         "QUOTA_EXCEEDED",
         `A task may use ${hours} thread-hours, which is more than is left of your quota.`,

@@ -1,10 +1,13 @@
 import { WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { failure } from "../../errors/failure.ts";
+import { MODEST_STEPS } from "../../protocol/speeds.ts";
+import { threadMicrosOf } from "../../protocol/thread-hours.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { planSpace } from "../../requester/plan/plan.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { limitsInPool } from "../../requester/plan/resolve.ts";
 import { TIME_LIMIT } from "../../requester/plan/unmeasured.ts";
-import type { Resources } from "../../scheduler/messages.ts";
+import { billedThreadsOf, type Resources } from "../../scheduler/messages.ts";
 
 /** What the tasks of a job run, or a single task. */
 export interface Work {
@@ -14,18 +17,40 @@ export interface Work {
 
 export interface TaskTerms {
   readonly resources: Resources;
+  readonly memoryBytes: number;
   readonly outputBytes: number;
   readonly storesFiles: boolean;
+  /** The step limit of a WebAssembly task, if it has one. */
+  readonly steps: number | undefined;
 }
 
-/** The limits of a scheduled task, with their defaults. */
+/** A WebAssembly task whose seconds are counted in steps gets this time more, in which its program is compiled. */
+const COMPILING_SECONDS = 60;
+
+/** A job's budget in thread-microseconds. @throws ConunError `BUDGET_TOO_SMALL` if it buys no time. */
+export function budgetOf({ budget }: MapOptions): number | undefined {
+  if (budget === undefined) return undefined;
+  const micros = Math.min(threadMicrosOf(budget), Number.MAX_SAFE_INTEGER);
+  if (micros > 0) return micros;
+  throw failure("BUDGET_TOO_SMALL", "The budget buys no computing time.", { hint: "Raise it, or leave it out." });
+}
+
+/** The limits of a scheduled task, with their defaults. No task may outlast the whole budget. */
 export function termsOf({ program, options }: Work): TaskTerms {
-  const limits = limitsInPool(options, program.traits);
+  const { isDeterministic, resources: needs } = program.traits;
+  const { storesFiles, ...limits } = limitsInPool(options, program.traits);
   const { pages, outputBytes } = planSpace({ limits });
+  const memoryBytes = Number(pages) * WASM_PAGE_BYTES;
+  const named = limits.seconds === undefined ? undefined : Math.ceil(limits.seconds);
+  const wanted = named === undefined ? TIME_LIMIT.unknown : named + (isDeterministic ? COMPILING_SECONDS : 0);
+  const paid = (budgetOf(options) ?? Number.POSITIVE_INFINITY) / 1e6 / billedThreadsOf(needs);
   const resources = {
-    threads: program.traits.resources.threads,
-    memoryMib: Math.ceil((Number(pages) * WASM_PAGE_BYTES) / 2 ** 20),
-    seconds: Math.ceil(limits.seconds ?? TIME_LIMIT.unknown),
+    threads: needs.threads,
+    memoryMib: isDeterministic ? 0 : Math.ceil(memoryBytes / 2 ** 20),
+    gpus: needs.gpus,
+    seconds: Math.min(wanted, Math.ceil(paid)),
   };
-  return { resources, outputBytes: Number(outputBytes), storesFiles: limits.storesFiles };
+  const steps = limits.steps ?? (named === undefined ? undefined : BigInt(named) * MODEST_STEPS);
+  const space = { memoryBytes, outputBytes: Number(outputBytes), storesFiles };
+  return { resources, ...space, steps: isDeterministic && steps !== undefined ? Number(steps) : undefined };
 }

@@ -4,6 +4,7 @@ import type { JobSummary } from "../../scheduler/job-list.ts";
 import { type JobOutcome, JobSession } from "../../scheduler/job-session.ts";
 import { WITHDRAWN } from "../../scheduler/messages.ts";
 import { describeObstacle } from "../../scheduler/obstacles.ts";
+import { JobCodec } from "./job-codec.ts";
 import { failureOf, givingUp } from "./job-troubles.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
@@ -14,14 +15,15 @@ import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
  * @throws ConunError `NO_MATCH` after the last result of a cancelled job.
  */
 export async function watchScheduledJob(
-  { user, name }: Pick<JobSummary, "user" | "name">,
+  { user, name, isPrivate }: Pick<JobSummary, "isPrivate" | "name" | "user">,
   parts: ResultReceiverParts,
 ): Promise<void> {
-  const { validator, options } = parts;
+  const { client, validator, options, onResult } = parts;
   const failed = new AbortController();
   const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
   const abort = (reason: unknown): void => failed.abort(reason);
-  const receiver = new ResultReceiver(parts, { signal, abort });
+  const codec = new JobCodec({ client, validator, name, isPrivate, signal });
+  const receiver = new ResultReceiver({ codec, options, onResult: (result) => onResult(result) }, { signal, abort });
   const ended = Promise.withResolvers<JobOutcome>();
   const session = new JobSession({
     user,

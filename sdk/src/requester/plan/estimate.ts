@@ -71,7 +71,7 @@ export interface Estimate extends CostEstimate {
 /** What a first job takes, posted with a permit and closed with its refund: new words of storage, and gas beside them. */
 const REQUESTER = { words: 3n, gas: 165_000n } as const;
 /** Inputs whose sizes are looked at, at most, where they need not be counted. */
-const LOOKED_AT = 1_000_000;
+export const LOOKED_AT = 1_000_000;
 /** The rest of a private program's id takes a signature. */
 const UNKNOWN_PRIVATE_PROGRAM = PRIVATE_PROGRAM_PREFIX.padEnd(ZERO_HASH.length, "0") as Hex;
 
@@ -147,7 +147,7 @@ export async function estimateJob(
 }
 
 /** Takes tasks until there are no more, or it has so many. */
-async function lookAt(
+export async function lookAt(
   tasks: Iterable<unknown> | AsyncIterable<unknown>,
   most: number,
   signal: AbortSignal | undefined,

@@ -20,7 +20,7 @@ import { hasFailed } from "../verify/comparison.ts";
 import type { JobGuard, ReadBatch } from "./early.ts";
 
 /** Fewer failures may be due to their inputs. */
-const LEAST_FAILURES = 8;
+export const LEAST_FAILURES = 8;
 /** Milliseconds for which a caller that may not follow its job waits for the first tasks. */
 const WAIT_MS = 60_000;
 /** Milliseconds for which the download of a batch may hold up the job's readers. */
@@ -87,7 +87,8 @@ export class FirstTaskWatch implements JobGuard {
         () => "so it was cancelled",
         (error: unknown) => `and it could not be cancelled (${describeError(error).message})`,
       );
-    throw refusal(`The first ${this.#failures} tasks of job ${job.id} all failed, ${outcome}.`, job.id, this.#example);
+    const lead = `The first ${this.#failures} tasks of job ${job.id} all failed, ${outcome}.`;
+    throw trialFailure(lead, job.id, { ...this.#example, log: splitLog(this.#example).log });
   }
 
   async #isBroken(read: ReadBatch): Promise<boolean> {
@@ -139,9 +140,12 @@ export class FirstTaskWatch implements JobGuard {
   }
 }
 
-function refusal(lead: string, jobId: string, example: TaskResult): Error {
-  const { index: task, code, trap } = example;
-  const { log } = splitLog(example);
+export function trialFailure(
+  lead: string,
+  jobId: string,
+  example: Pick<TaskResult, "code" | "index" | "kind" | "log" | "trap">,
+): Error {
+  const { index: task, code, trap, log = new Uint8Array(0) } = example;
   const text = new TextDecoder().decode(log).slice(-LOG_SHOWN).trimEnd();
   const ending = trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`;
   const how = [limitOf(example) === undefined && ending, failureReason(example, log)].filter(Boolean).join(" ");

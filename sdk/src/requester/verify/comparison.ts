@@ -9,6 +9,7 @@ import type { CheckOptions } from "./options.ts";
 export const DEFAULT_TOLERANCE = 1e-4;
 
 type Ended = Pick<TaskResult, "kind" | "code" | "output">;
+type Billed = Ended & Pick<TaskResult, "steps">;
 
 export const hasFailed = ({ kind, code }: Pick<Ended, "kind" | "code">): boolean => kind !== "halted" || code !== 0;
 
@@ -25,5 +26,5 @@ export function requireComparison({
 }
 
 /** Whether two runs of a deterministic program agree: also in their steps, which are billed, and in a failed task's output. */
-export const areIdentical = (a: TaskResult, b: TaskResult): boolean =>
+export const areIdentical = (a: Billed, b: Billed): boolean =>
   a.kind === b.kind && a.code === b.code && a.steps === b.steps && equalBytes(a.output, b.output);

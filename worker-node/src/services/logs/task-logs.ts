@@ -1,7 +1,7 @@
 import { describeError } from "@conun/sdk";
 import type { Executable } from "@conun/sdk/internal";
 import { steadyNow } from "@conun/sdk/internal";
-import { type LoggedJob, type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
+import { type LogCipher, type LoggedJob, type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
@@ -50,8 +50,8 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
   }
 
   /** The log of one run of a scheduler's task. */
-  beginScheduled(job: LoggedJob, task: number): RunLog {
-    return this.#logsOf(job, undefined).begin(task, NO_CLAIM);
+  beginScheduled(job: LoggedJob, task: number, cipher: LogCipher | undefined): RunLog {
+    return this.#logsOf(job, cipher).begin(task, NO_CLAIM);
   }
 
   /** Uploads a job's warnings now, because its requester reads them as soon as it has the results. It never rejects. */
@@ -87,7 +87,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     };
   }
 
-  #logsOf(job: LoggedJob, cipher: Material["privateJob"]): JobLogs {
+  #logsOf(job: LoggedJob, cipher: LogCipher | undefined): JobLogs {
     // Two users of a scheduler may give their jobs the same name.
     const key = "hint" in job ? job.id : `${job.logService} ${job.id}`;
     const entry = this.#entries.get(key) ?? { job, logs: new JobLogs(cipher), dueAt: 0, storedAt: 0 };

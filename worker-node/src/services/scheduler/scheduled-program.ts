@@ -11,21 +11,32 @@ import {
   type PayloadHead,
   type Payloads,
   type ReceivedInput,
+  roundSteps,
+  wholeOf,
 } from "@conun/sdk/internal/scheduler";
+import { decryptBlob } from "@conun/sdk/private";
 import { CONTAINER_STEPS_PER_SECOND } from "@conun/sdk/runtimes";
 import type { Storage } from "@conun/sdk/storage";
-import { WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { concat, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import type { RunGate } from "../../idle/gate.ts";
 import type { Containers } from "../../runtime/containers.ts";
 import { type Task, type Outcome as TaskOutcome, vmLimits } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
+import { judgeLimits, judgeLists } from "../../strategy/policy.ts";
+import type { Refusal } from "../../strategy/refusal.ts";
 import { needsOf } from "../../strategy/resources.ts";
+import type { Checkpoints } from "../checkpoints/checkpoints.ts";
+import type { StoredCheckpoint } from "../checkpoints/stored-checkpoint.ts";
 import type { LabShared } from "../directory-watch.ts";
 import type { RunLog } from "../logs/run-log.ts";
 import { logging, type TaskLogs } from "../logs/task-logs.ts";
+import { sandboxed, UNLIMITED_STEPS } from "./sandboxed-run.ts";
 
 export interface ScheduledProgramParts
-  extends Pick<LabShared, "client" | "computer" | "directory" | "library" | "log"> {
+  extends Pick<LabShared, "client" | "computer" | "directory" | "library" | "log" | "policy"> {
+  readonly checkpoints: Pick<Checkpoints, "runScheduled">;
   readonly containers: Pick<Containers, "load" | "refusalOfScheduled">;
+  readonly ownGate: Pick<RunGate, "workingMs">;
   readonly taskLogs: Pick<TaskLogs, "beginScheduled">;
 }
 
@@ -37,12 +48,40 @@ export interface LabStorage {
   readonly payloads: Payloads;
 }
 
+interface ReceivedTask extends MachineTask {
+  /** Undefined if storage has lost it. */
+  readonly received: ReceivedInput | undefined;
+  /** The index for which a private task's result is encrypted. A repeated task keeps that of its first job. */
+  readonly encryptedFor: number;
+}
+
+/** What is known of a task while it runs. */
+export interface RunState {
+  readonly signal: AbortSignal;
+  /** In milliseconds of this machine's working time. */
+  startedAt?: number;
+  checkpoint?: StoredCheckpoint;
+}
+
 interface Described {
   readonly terms: PayloadHead<"job">;
   readonly program: Uint8Array;
 }
 
+interface Prepared extends Described {
+  readonly executable: Executable;
+}
+
+interface Ran {
+  readonly outcome: TaskOutcome;
+  readonly micros: number;
+  readonly warnings?: RunLog["warnings"];
+  /** Of a WebAssembly task that has failed. */
+  readonly log?: Uint8Array | undefined;
+}
+
 const MIB = 2 ** 20;
+const NOTHING = new Uint8Array(0);
 
 /** Runs those tasks of one user that have the same description. The program is loaded for the first task. */
 export class ScheduledProgram implements Disposable {
@@ -55,7 +94,7 @@ export class ScheduledProgram implements Disposable {
   /** The resources that the owner's settings have last allowed for a job's tasks, and in which second. */
   readonly #allowed = new WeakMap<MachineJob, string>();
   #described: Promise<Described> | undefined;
-  #executable: Promise<Executable> | undefined;
+  #prepared: Promise<Prepared> | undefined;
   #running = 0;
 
   constructor(parts: ScheduledProgramParts, lab: LabStorage, description: Uint8Array) {
@@ -64,13 +103,24 @@ export class ScheduledProgram implements Disposable {
     this.#description = description;
   }
 
-  /** @param input Undefined if storage has lost it. @throws If this machine does not run the task. */
-  async run(task: MachineTask, input: ReceivedInput | undefined, signal: AbortSignal): Promise<Outcome> {
+  /** @throws If this machine does not run the task. */
+  async run(task: ReceivedTask, state: RunState): Promise<Outcome> {
     this.#running++;
     this.idleSince = undefined;
     try {
-      const { terms, executable } = await abortable(this.#prepare(task), signal);
-      return await this.#run(task, input, terms, executable, signal);
+      const prepared = await abortable(this.#prepare(task), state.signal);
+      const failed = (reason: string): TaskOutcome =>
+        unstartedResult(reason, { limits: vmLimits(limitsOf(task, prepared.terms)) });
+      const ran =
+        task.received === undefined
+          ? { outcome: failed("The task's input is no longer in storage."), micros: 0 }
+          : await this.#compute(task, task.received, prepared, state);
+      // Another attempt would be refused as well, so the task fails instead of being declined.
+      return await this.#report(task, ran, state).catch((error: unknown) => {
+        if (!hasCode(error, "STORAGE_FULL", "STORAGE_TOO_LARGE", "STORAGE_DENIED")) throw error;
+        const outcome = failed(`The task has run, but storage refuses its result: ${describeError(error).message}`);
+        return this.#report(task, { outcome, micros: ran.micros }, state);
+      });
     } finally {
       if (--this.#running === 0) this.idleSince = steadyNow();
     }
@@ -78,99 +128,125 @@ export class ScheduledProgram implements Disposable {
 
   [Symbol.dispose](): void {
     this.#disposed.abort();
-    this.#executable?.then(
-      (executable) => executable[Symbol.dispose](),
+    this.#prepared?.then(
+      ({ executable }) => executable[Symbol.dispose](),
       () => undefined,
     );
   }
 
   /** What has failed is tried again for the next task. */
-  async #prepare(task: MachineTask): Promise<Pick<Described, "terms"> & { readonly executable: Executable }> {
-    const { containers, library } = this.#parts;
-    const { signal } = this.#disposed;
-    const { name, user } = task.job;
-    this.#described ??= this.#lab.payloads.decode("job", this.#description, signal).then(
+  async #prepare(task: MachineTask): Promise<Prepared> {
+    this.#described ??= this.#lab.payloads.decode("job", this.#description, this.#disposed.signal).then(
       ({ head, bytes }) => ({ terms: head, program: bytes }),
       (error: unknown) => {
         this.#described = undefined;
         throw error;
       },
     );
-    const { terms, program } = await this.#described;
-    await this.#requireAllowed(task, { terms, program });
-    const source = {
-      job: name,
-      requester: `user ${user}`,
-      providers: [this.#lab.url],
-      storesFiles: terms.storesFiles,
-    };
-    this.#executable ??= library.load(containers, program, source, signal).catch((error: unknown) => {
-      this.#executable = undefined;
+    const described = await this.#described;
+    await this.#requireAllowed(task, described);
+    this.#prepared ??= this.#load(task.job, described).catch((error: unknown) => {
+      this.#prepared = undefined;
       throw error;
     });
-    return { terms, executable: await this.#executable };
+    return this.#prepared;
+  }
+
+  async #load({ name, user }: MachineJob, { terms, program }: Described): Promise<Prepared> {
+    const { containers, directory, library, policy } = this.#parts;
+    const { signal } = this.#disposed;
+    const { sandbox, storesFiles } = terms;
+    const source = { job: name, requester: `user ${user}`, providers: [this.#lab.url], storesFiles };
+    if (sandbox === undefined)
+      return { terms, program, executable: await library.load(containers, program, source, signal) };
+    const stored = await library.fetchProgram(sandbox.program, source, signal);
+    const plain = sandbox.secret ? await wholeOf(decryptBlob(sandbox.secret, [stored])) : stored;
+    const executable = await library.loadSandboxed(plain, source, signal);
+    // The owner's lists of programs need the id, which only loading gives.
+    const refusal = judgeLists(directory.userOf(terms.requester)?.accounts ?? [], executable.id, policy);
+    if (refusal !== undefined) executable[Symbol.dispose]();
+    requireNone(refusal);
+    return { terms, program: plain, executable };
   }
 
   async #requireAllowed(task: MachineTask, { terms, program }: Described): Promise<void> {
-    const { containers, directory } = this.#parts;
-    const { job, threads, memoryMib, seconds } = task;
+    const { containers, directory, policy } = this.#parts;
+    const { job, threads, memoryMib, gpus, seconds } = task;
     // A mount can fail, and an owner can change a rule, while a job runs.
-    const resources = `${threads} ${memoryMib} ${seconds} ${Math.floor(steadyNow() / 1000)}`;
+    const resources = `${threads} ${memoryMib} ${gpus} ${seconds} ${Math.floor(steadyNow() / 1000)}`;
     if (this.#allowed.get(job) === resources) return;
     // The user may have logged in since the directory was read.
     if (directory.userOf(terms.requester)?.name !== job.user) await directory.refresh();
     const { name, accounts = [] } = directory.userOf(terms.requester) ?? {};
     if (name !== job.user) throw new Error("The account that is to own the job's files is not one of its user's.");
-    const refusal = containers.refusalOfScheduled({ accounts, program, threads, limits: limitsOf(task, terms) });
-    if (refusal !== undefined) throw new MaterialError(refusal, undefined);
+    const limits = limitsOf(task, terms);
+    if (terms.sandbox !== undefined) requireNone(judgeLimits(limits, policy));
+    else if (memoryMib === 0) throw new Error("The scheduler has reserved no memory for the container.");
+    else requireNone(containers.refusalOfScheduled({ accounts, program, threads, gpus, limits }));
     this.#allowed.set(job, resources);
   }
 
-  async #run(
-    task: MachineTask,
-    input: ReceivedInput | undefined,
-    terms: Described["terms"],
-    executable: Executable,
-    signal: AbortSignal,
-  ): Promise<Outcome> {
-    const { client, computer, taskLogs } = this.#parts;
-    const { job, index, seconds } = task;
+  async #compute(task: MachineTask, input: ReceivedInput, prepared: Prepared, state: RunState): Promise<Ran> {
+    const { checkpoints, client, computer, ownGate, taskLogs } = this.#parts;
+    const { validator, url, storage, payloads } = this.#lab;
+    const { job, index, isRepeated } = task;
+    const { terms, program, executable } = prepared;
+    const { requester, sandbox } = terms;
     const limits = limitsOf(task, terms);
-    let log: RunLog | undefined;
-    const logged = logging(executable, () => {
-      log = taskLogs.beginScheduled(scheduledLogsOf(this.#lab.validator, job), index);
-      return log;
+    const logs: { run?: RunLog; failure?: Uint8Array } = {};
+    const place = { job: { id: job.name, url, requester }, task: index, isRepeated };
+    const saving: Executable["run"] = (execution) =>
+      checkpoints.runScheduled(place, executable, execution, (checkpoint) => Object.assign(state, { checkpoint }));
+    const inner = sandbox
+      ? sandboxed(executable, program, (failure) => Object.assign(logs, { failure }))
+      : { ...executable, run: saving };
+    const logged = logging(inner, () => {
+      logs.run = taskLogs.beginScheduled(scheduledLogsOf(validator, job), index, payloads.cipher);
+      return logs.run;
     });
-    const storeFiles: Task["storeFiles"] = (paths, options) => {
-      const place = { jobId: job.name as Hex, hint: "", storage: this.#lab.storage, until: keptUntil() };
-      return uploadOutputs(client, { ...place, requester: terms.requester }, paths, options);
-    };
-    const compute = async ({ region, enclosedFiles }: ReceivedInput): Promise<TaskOutcome> => {
-      // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
-      const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
-      const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: seconds };
-      const tasks = [{ ...own, executable: logged, input: region, enclosedFiles, limits, storeFiles }];
-      const { outcomes } = await computer.run({ tasks, needs: needsOf({ limits }, executable.traits), signal });
-      return outcomes[0] as TaskOutcome;
-    };
-    const failure = (reason: string): TaskOutcome => unstartedResult(reason, { limits: vmLimits(limits) });
-    const outcome = input === undefined ? failure("The task's input is no longer in storage.") : await compute(input);
-    const micros = Math.ceil((Number(outcome.steps) * 1e6) / CONTAINER_STEPS_PER_SECOND);
-    const report = async ({ kind, code, output }: TaskOutcome): Promise<Outcome> => {
-      const head = { type: "result", kind, steps: Number(outcome.steps), warnings: log?.warnings } as const;
-      const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput({ kind, code });
-      return { code, micros, isFailure, output: await this.#lab.payloads.encode(head, output, signal) };
-    };
-    // Another attempt would be refused as well, so the task fails instead of being declined.
-    return report(outcome).catch((error: unknown) => {
-      if (!hasCode(error, "STORAGE_FULL", "STORAGE_TOO_LARGE", "STORAGE_DENIED")) throw error;
-      return report(failure(`The task has run, but storage refuses its result: ${describeError(error).message}`));
+    const storeFiles: Task["storeFiles"] = (paths, options) =>
+      uploadOutputs(
+        client,
+        { jobId: job.name as Hex, hint: "", storage, until: keptUntil(), requester },
+        paths,
+        options,
+      );
+    // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
+    const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
+    const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: task.seconds, limits };
+    const { outcomes, coreSeconds } = await computer.run({
+      tasks: [{ ...own, executable: logged, input: input.region, enclosedFiles: input.enclosedFiles, storeFiles }],
+      needs: needsOf({ limits }, executable.traits),
+      signal: state.signal,
+      onStart: () => Object.assign(state, { startedAt: ownGate.workingMs() }),
     });
+    const outcome = outcomes[0] as TaskOutcome;
+    const micros = Math.ceil(1e6 * (sandbox ? coreSeconds : Number(outcome.steps) / CONTAINER_STEPS_PER_SECOND));
+    return { outcome, micros, warnings: logs.run?.warnings, log: sandbox && (logs.failure ?? NOTHING) };
+  }
+
+  async #report(task: ReceivedTask, { outcome, micros, warnings, log }: Ran, state: RunState): Promise<Outcome> {
+    const { kind, code } = outcome;
+    const head = { type: "result", kind, code, steps: Number(outcome.steps), warnings, logBytes: log?.length } as const;
+    const bytes = log?.length ? concat([outcome.output, log]) : outcome.output;
+    const output = await this.#lab.payloads.encode(head, bytes, state.signal, task.encryptedFor);
+    const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput(outcome);
+    // A failed task keeps its checkpoint for a retry.
+    const onStored = isFailure ? undefined : () => void state.checkpoint?.free();
+    if (!task.job.isPrivate) return { code, micros, isFailure, output, onStored };
+    return { code: 0, micros: Number(roundSteps(BigInt(micros))), output, onStored };
   }
 }
 
-const limitsOf = ({ memoryMib, seconds }: MachineTask, { outputBytes }: PayloadHead<"job">): Task["limits"] => ({
-  steps: BigInt(seconds) * BigInt(CONTAINER_STEPS_PER_SECOND),
-  pages: BigInt((memoryMib * MIB) / WASM_PAGE_BYTES),
+function requireNone(refusal: Refusal | undefined): void {
+  if (refusal !== undefined) throw new MaterialError(refusal, undefined);
+}
+
+const limitsOf = (
+  { memoryMib, seconds }: MachineTask,
+  { outputBytes, sandbox }: PayloadHead<"job">,
+): Task["limits"] => ({
+  steps: BigInt(sandbox ? (sandbox.steps ?? UNLIMITED_STEPS) : seconds * CONTAINER_STEPS_PER_SECOND),
+  pages: BigInt(sandbox?.pages ?? (memoryMib * MIB) / WASM_PAGE_BYTES),
   outputBytes: BigInt(outputBytes),
 });

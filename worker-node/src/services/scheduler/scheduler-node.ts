@@ -7,16 +7,19 @@ import {
   type Offer,
   type Outcome,
   SchedulerLink,
+  type TaskRun,
 } from "@conun/sdk/internal/scheduler";
 import type { Containers } from "../../runtime/containers.ts";
-import { NO_USAGE, type Usage } from "../../strategy/resources.ts";
+import type { Usage } from "../../strategy/resources.ts";
+import type { Checkpoints } from "../checkpoints/checkpoints.ts";
 import type { LabShared } from "../directory-watch.ts";
 import type { Service } from "../service.ts";
-import type { ScheduledProgramParts } from "./scheduled-program.ts";
+import type { RunState, ScheduledProgramParts } from "./scheduled-program.ts";
 import { ScheduledPrograms } from "./scheduled-programs.ts";
 
 interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gate" | "signal" | "works"> {
-  readonly containers: ScheduledProgramParts["containers"] & Pick<Containers, "capacity" | "status">;
+  readonly containers: ScheduledProgramParts["containers"] & Pick<Containers, "available" | "status">;
+  readonly checkpoints: ScheduledProgramParts["checkpoints"] & Pick<Checkpoints, "isHandingOverScheduled">;
   /** Whether it must take no further task: it is stopping, or a job of the market waits for a thread. */
   readonly isHeldBack: () => boolean;
 }
@@ -49,8 +52,8 @@ export class SchedulerNode implements Service {
   }
 
   get usage(): Usage {
-    const { threads, memoryMib } = this.#session.used;
-    return { ...NO_USAGE, threads, memoryBytes: memoryMib * MIB };
+    const { threads, memoryMib, gpus } = this.#session.used;
+    return { threads, memoryBytes: memoryMib * MIB, gpus };
   }
 
   get isBusy(): boolean {
@@ -74,25 +77,26 @@ export class SchedulerNode implements Service {
   }
 
   #tick(): void {
-    const { containers, directory, gate } = this.#parts;
+    const { checkpoints, containers, directory, gate } = this.#parts;
     const now = steadyNow();
-    if (gate.hold === undefined) this.#unpausedAt = now;
+    if (gate.hold === undefined || checkpoints.isHandingOverScheduled) this.#unpausedAt = now;
     this.#session.setOffer(this.#offer());
     this.#session.tick();
     // The scheduler gives the tasks of an absent machine to others, and still takes its results if it returns first.
     const isPaused = now - this.#unpausedAt > PAUSING_MS;
     const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
     if (isPaused || !isMember) this.#disconnect();
-    else if (containers.status?.state === "ready") this.#connect();
+    else if (containers.status?.state !== "testing") this.#connect();
     this.#programs.unloadIdle();
   }
 
   #offer(): Offer {
     const { computer, containers, directory, gate, isHeldBack } = this.#parts;
     if (gate.hold !== undefined || directory.machine?.isDraining || isHeldBack()) return NO_OFFER;
-    const { threads, memoryBytes } = containers.capacity;
+    const { threads, memoryBytes, gpuMemoryBytes } = containers.available;
     const usedByMarket = Math.max(0, computer.running - this.#session.used.threads);
-    return { threads: Math.max(0, threads - usedByMarket), memoryMib: Math.floor(memoryBytes / MIB) };
+    const memoryMib = containers.status?.state === "ready" ? Math.floor(memoryBytes / MIB) : 0;
+    return { threads: Math.max(0, threads - usedByMarket), memoryMib, gpus: gpuMemoryBytes.length };
   }
 
   #connect(): void {
@@ -117,9 +121,18 @@ export class SchedulerNode implements Service {
     this.#link = undefined;
   }
 
-  #run(task: MachineTask, done: (outcome?: Outcome) => void): () => void {
+  #run(task: MachineTask, done: (outcome?: Outcome) => void): TaskRun {
     const stopped = new AbortController();
-    void this.#programs.run(this.#validator, task, stopped.signal).then(done);
-    return () => stopped.abort();
+    const state: RunState = { signal: stopped.signal };
+    void this.#programs.run(this.#validator, task, state).then(done);
+    const progress: TaskRun["progress"] = () => {
+      const { startedAt, checkpoint } = state;
+      if (startedAt === undefined) return undefined;
+      return {
+        micros: Math.round(1000 * (this.#parts.ownGate.workingMs() - startedAt)),
+        isSaved: checkpoint?.name !== undefined,
+      };
+    };
+    return { stop: () => stopped.abort(), progress };
   }
 }

@@ -7,12 +7,12 @@ import type { MapInputs } from "../inputs/inputs.ts";
 import { type FileOptions, sendsFiles } from "../inputs/sends-files.ts";
 
 export type BundleOptions = FileOptions &
-  Pick<AppendOptions, "append" | "ownProcess"> & { readonly functionFile?: string | undefined };
+  Pick<AppendOptions, "append"> & { readonly functionFile?: string | undefined };
 
 /** Calls wait in memory, whereas the inputs of other jobs are read as the server stores them. */
 const MAX_HELD_BYTES = 128 * 2 ** 20;
 
-/** The job's first calls. Undefined unless it is a Python executor's, whose calls share their processes anyway. */
+/** The job's first calls. Undefined unless it is a Python executor's. Its calls must share their processes anyway. */
 export async function callsToBundle(
   inputs: MapInputs,
   program: string,
@@ -20,7 +20,7 @@ export async function callsToBundle(
 ): Promise<TaskInput[] | undefined> {
   const isExecutor = options.append !== undefined && options.functionFile !== undefined;
   const isSmall = inputs.bytes !== undefined && inputs.bytes <= MAX_HELD_BYTES;
-  if (!isExecutor || !options.ownProcess || !isSmall || sendsFiles(inputs, options)) return undefined;
+  if (!isExecutor || !isSmall || sendsFiles(inputs, options)) return undefined;
   const calls: TaskInput[] = [];
   for await (const input of inputs.read()) calls.push(await readTask(toTask(input, program)));
   return calls;

@@ -34,7 +34,11 @@ export async function logsCommand(
   if (scheduled !== undefined) {
     const { record, index, task } = await meantTask(context, scheduled.id, which);
     const hasLogs = await printLogs(context, index, scheduled.names, (print, signal) =>
-      printAll(readScheduledLogs(scheduled.validator, scheduled, { task, follow, signal }), record, print),
+      printAll(
+        readScheduledLogs(scheduled.client, scheduled.validator, scheduled, { task, follow, signal }),
+        record,
+        print,
+      ),
     );
     if (!hasLogs) context.out.note(whyNoLogs(scheduled.id, countScheduledTasks(scheduled)));
     return;

@@ -54,7 +54,7 @@ export function limitsText({ spec, storesFiles }: PoolPlan): string {
 }
 
 /** The members that can read a private job; undefined for other jobs. */
-export function readersText({ readers = [] }: PoolPlan, names: Names): string | undefined {
+export function readersText({ readers = [] }: Pick<PoolPlan, "readers">, names: Names): string | undefined {
   const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
   return owners.length === 0 ? undefined : owners.join(", ");
 }

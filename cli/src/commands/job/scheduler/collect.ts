@@ -1,7 +1,7 @@
 /** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
 import { withHint } from "@conun/cli-kit/internal";
-import { sum, weiOfThreadMicros } from "@conun/sdk/internal";
-import type { ScheduledResult } from "@conun/sdk/internal/streams";
+import { hasCode, sum, weiOfThreadMicros } from "@conun/sdk/internal";
+import { NO_CHECKS, type ScheduledResult } from "@conun/sdk/internal/streams";
 import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../../globals.ts";
 import { TRUSTED_MACHINES } from "../../../lab/summary.ts";
@@ -13,7 +13,7 @@ import type { CostOf } from "../results/index-file.ts";
 import { outcome } from "../results/results.ts";
 import { speedText } from "../results/summary.ts";
 import { ArrivalScreen } from "./screen.ts";
-import { awaitEnd, failureHint, GUARANTEE, type ResultSource, trustText } from "./source.ts";
+import { awaitEnd, failureHint, guaranteeFor, type ResultSource, tallyText, trustText } from "./source.ts";
 
 /** Whether a result touches only its own file, so that others can be written meanwhile. */
 function isPlain(result: ScheduledResult): boolean {
@@ -29,17 +29,21 @@ export async function writeScheduled(
   options: Receiving,
 ): Promise<Pick<Collected, "value" | "text" | "failure">> {
   const { id, tasks } = job;
-  const trust = trustText(job.names);
+  const trust = trustText(job.names, job.isPrivate);
   const explain = (error: unknown): unknown => (job.goesOn() ? left(error, job, false) : error);
   await using delivery = await Delivery.open(given, { id, tasks, trust, out, explain }, options);
   const writer = await delivery.openWriter().catch((error: unknown) => Promise.reject(explain(error)));
   using screen = new ArrivalScreen(given, tasks);
   writer.downloads = { signal: given.signal, onProgress: screen.transferring };
   const costs = new Map<number, bigint>();
+  const machines = new Map<number, string>();
   const costOf: CostOf = (task) => costs.get(task);
   const write = async (arrived: ScheduledResult): Promise<void> => {
     const result = delivery.place(writer, arrived);
-    if (result !== undefined) await writer.write(result);
+    const replaces = arrived.check === "corrected";
+    if (result !== undefined) await writer.write(result, replaces);
+    if (result !== undefined) machines.set(result.index, result.machine);
+    if (replaces) return;
     costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
     screen.show(result ?? arrived);
   };
@@ -49,8 +53,14 @@ export async function writeScheduled(
     written = written.then(() => write(result));
     return written;
   };
+  // The same command must not reuse what a suspect machine has computed.
+  const dropSuspect = async (cause: unknown): Promise<unknown> => {
+    const suspects: string[] = hasCode(cause, "RESULTS_UNVERIFIED") ? Object(cause).details.suspects : [];
+    for (const [index, machine] of machines) if (suspects.includes(machine)) await writer.remove(index);
+    return cause;
+  };
   const ending = awaitEnd(given, job, { ...options, out }, { onStored: () => screen.draw(), onResult: writeInTurn });
-  const cause = await ending.finally(() => {
+  const cause = await ending.then(dropSuspect).finally(() => {
     const { recorder } = delivery;
     for (const [index, result] of recorder?.keepFinal() ?? []) {
       writer.count(index, result);
@@ -59,18 +69,20 @@ export async function writeScheduled(
     return recorder?.end("final", trust, costOf);
   });
   screen[Symbol.dispose]();
-  if (cause !== undefined && costs.size === 0) throw cause;
+  if (cause !== undefined && (costs.size === 0 || hasCode(cause, "TRIAL_FAILED"))) throw cause;
 
   const delivered = await delivery.finish(given, writer, async () => costOf);
-  const spent = sum([...costs.values()]);
+  const checks = job.checks?.() ?? NO_CHECKS;
+  const spent = sum([...costs.values(), weiOfThreadMicros(checks.micros)]);
   const seconds = options.since === undefined ? undefined : (performance.now() - options.since) / 1000;
   const speed = { workers: screen.machines.size, seconds, speedup: undefined };
   const windowEnd = options.earlier?.windowEnd ?? null;
   const value = {
-    ...{ ok: delivered.isOk, jobId: id, guarantee: GUARANTEE, ...delivered.value },
+    ...{ ok: delivered.isOk, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
     ...{ spent, cost: spent, ...speed, final: windowEnd === null, windowEnd },
   };
-  const rows: Row[] = [...delivered.rows, ["checked", TRUSTED_MACHINES], ["used", LAB_WORDS.amount(spent)]];
+  const evidence = checks.checked + checks.corrected === 0 ? TRUSTED_MACHINES : tallyText(checks);
+  const rows: Row[] = [...delivered.rows, ["checked", evidence], ["used", LAB_WORDS.amount(spent)]];
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
   const unsolved = delivered.unsolved > 0 ? (cause as Error | undefined) : undefined;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));

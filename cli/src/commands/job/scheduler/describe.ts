@@ -14,7 +14,7 @@ import { pairs, timeText } from "../../../output/output.ts";
 import { readRecord } from "../record/record.ts";
 import { countsText, type Standing } from "../track/standing.ts";
 import type { FoundJob } from "./find.ts";
-import { GUARANTEE } from "./source.ts";
+import { guaranteeFor } from "./source.ts";
 
 export function standingOfScheduled({ status, machines }: JobSummary): Standing {
   if (status === "finished") return "done";
@@ -30,7 +30,7 @@ export async function describeScheduled({ out }: Context, job: FoundJob): Promis
   const spent = weiOfThreadMicros(job.micros);
   const value = { jobId, name, seed, user, postedTime, state, tasks, failed, machines, obstacle, spent };
   out.result(
-    { ok: true, ...value, guarantee: GUARANTEE },
+    { ok: true, ...value, guarantee: guaranteeFor(job) },
     pairs([
       ["job", jobId],
       ["name", shortLine(name, 80) || undefined],
@@ -40,7 +40,7 @@ export async function describeScheduled({ out }: Context, job: FoundJob): Promis
       ["progress", `${countsText(tasks) || "no tasks"}${failed === 0 ? "" : `; ${failed} failed`}`],
       ["machines", someNames(machines.map((machine) => `${machine.tasks} on ${machine.name}`)) || undefined],
       ["used", LAB_WORDS.amount(spent)],
-      ["data", dataText(false)],
+      ["data", dataText(job.isPrivate)],
     ]),
   );
 }

@@ -1,5 +1,5 @@
 /** Finds the job of a lab's scheduler that a command's argument means. */
-import type { JobId } from "@conun/sdk";
+import type { Client, JobId } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { type JobSummary, listScheduledJobs, type Names, readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
@@ -8,6 +8,7 @@ import { ambiguous, idPrefixOf, meantJob, shortId } from "../job-id.ts";
 
 export interface FoundJob extends JobSummary {
   readonly id: JobId;
+  readonly client: Client;
   /** The one with the scheduler. */
   readonly validator: string;
   readonly names: Names;
@@ -31,7 +32,7 @@ export async function findScheduled(context: Context, conun: Conun, text: string
   if (!isShort && ofMarket.length > 0) return undefined;
   ids.push(...ofMarket);
   if (ids.length > 1) throw ambiguous(prefix, ids.toReversed());
-  return { ...job, id: job.name as JobId, validator, names };
+  return { ...job, id: job.name as JobId, client: conun.client, validator, names };
 }
 
 function onMarket(context: Context, conun: Conun, text: string): Promise<JobId[]> {

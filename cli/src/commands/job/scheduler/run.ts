@@ -8,7 +8,7 @@ import { quotedEnd } from "../../../output/words.ts";
 import type { WaitingOptions } from "../options.ts";
 import type { Seed } from "../record/seed.ts";
 import { outcome, tasksFailed } from "../results/results.ts";
-import { awaitEnd, failureHint, GUARANTEE, type ResultSource } from "./source.ts";
+import { awaitEnd, failureHint, guaranteeFor, type ResultSource } from "./source.ts";
 
 /** @param show Prints the task's output. */
 export async function runOne(
@@ -30,7 +30,7 @@ export async function runOne(
   const ok = outcome(result) === "ok";
   if (result.log?.length) context.out.note(`task 0 failed; ${quotedEnd(result.log)}`);
   if (context.out.format === "json") {
-    const ending = { guarantee: GUARANTEE, spent, final: true, windowEnd: null };
+    const ending = { guarantee: guaranteeFor(job), spent, final: true, windowEnd: null };
     context.out.result({ ok, jobId: job.id, seed, ...shown, ...ending }, "");
   } else context.out.note(`${LAB_WORDS.ending(outcome(result))}, used ${LAB_WORDS.amount(spent)}`);
   if (!ok) throw withHint(tasksFailed(result, 1, 1, { jobId: job.id }, true, LAB_WORDS), failureHint(job.id));

@@ -2,9 +2,10 @@
 import { failure, type Guarantee, guaranteeOf, type JobId, NOBODY } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import type { Names } from "@conun/sdk/internal/status";
-import { type ScheduledResult, watchScheduledJob } from "@conun/sdk/internal/streams";
+import { type CheckTally, type ScheduledResult, watchScheduledJob } from "@conun/sdk/internal/streams";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
+import { count } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { detached, left } from "../results/collect.ts";
@@ -22,33 +23,42 @@ export interface ResultSource {
   readonly id: JobId;
   readonly tasks: number;
   readonly names: Names;
+  readonly isPrivate: boolean;
+  /** What this command's spot checks have found. */
+  checks?(): CheckTally;
   /** Hands out each result, until the job ends or the context's signal aborts. */
   follow(context: Context, follower: Follower): Promise<void>;
   /** Whether the job goes on after `follow` has rejected. */
   goesOn(): boolean;
 }
 
-export const GUARANTEE: Guarantee = guaranteeOf({ resolver: NOBODY }, { isDeterministic: false });
+export const guaranteeFor = ({ isPrivate }: Pick<ResultSource, "isPrivate">): Guarantee =>
+  guaranteeOf({ resolver: NOBODY }, { isDeterministic: false, isPrivate });
 
-export const trustText = (names: Names): string =>
-  `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}; public`;
+export const trustText = (names: Names, isPrivate = false): string =>
+  `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}; ${isPrivate ? "private" : "public"}`;
+
+export function tallyText({ checked, corrected }: CheckTally): string {
+  if (corrected > 0) return `corrected; ${count(corrected, "result")} computed again`;
+  return `${checked > 0 ? "passed" : "unchecked"}; ${count(checked, "result")} checked`;
+}
 
 export const failureHint = (jobId: string): string =>
   `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. Repeat the command to run the failed tasks again; with the same --out, a map keeps its other results.`;
 
 /** A job that the server already has. */
 export function watched(job: FoundJob): ResultSource {
-  const { id, tasks, names, validator } = job;
+  const { id, tasks, names, isPrivate, client, validator } = job;
   let goesOn = true;
   const follow: ResultSource["follow"] = (context, { onStored, onResult }) => {
     onStored?.();
     const options = { signal: context.signal, onWarning: warnOnce(context) };
-    return watchScheduledJob(job, { validator, options, onResult }).catch((error: unknown) => {
-      goesOn = !hasCode(error, "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
+    return watchScheduledJob(job, { client, validator, options, onResult }).catch((error: unknown) => {
+      goesOn = !hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
       throw error;
     });
   };
-  return { id, tasks, names, follow, goesOn: () => goesOn };
+  return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn };
 }
 
 interface Waiting {

@@ -1,21 +1,21 @@
 /** Gives the tasks of `job map` and `job run` to a lab's scheduler. */
 import { untilAborted } from "@conun/cli-kit/internal";
-import { failure } from "@conun/sdk";
+import { type Estimate, failure } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
-import { newJobId, requireFittingMachine, ScheduledJob, termsOf } from "@conun/sdk/internal/streams";
+import { NO_CHECKS, newJobId, requireFittingMachine, ScheduledJob, termsOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { scheduledPlan } from "../../../lab/plan.ts";
 import { shortId } from "../job-id.ts";
 import type { Lab } from "../last-lab.ts";
-import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
+import type { JobOptions, WaitingOptions } from "../options.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { updateRecord } from "../record/record.ts";
-import { labFor } from "../scheduled.ts";
 import { checkDestination, type JobOrder } from "../submit/post.ts";
 import { forgetJob, postingStore, type ScheduledPosting, scheduledStore } from "../submit/unfinished.ts";
+import { labFor, scheduledOptions } from "./choose.ts";
 import { type FoundJob, findScheduled } from "./find.ts";
 import { type Follower, type ResultSource, watched } from "./source.ts";
 
@@ -38,8 +38,9 @@ export async function prepareScheduled(
   const seed = order.seed?.value ?? 0n;
   // Results are final as they arrive, and the commands keep their own time.
   const { timeout: _timeout, final: _final, ...ofJob }: JobOptions & WaitingOptions = options;
-  const lab = await labFor(context, conun, program, ofJob);
-  if (lab === undefined || (await postingStore(conun.client, order, seed).read()) !== undefined) return undefined;
+  if ((await postingStore(conun.client, order, seed).read()) !== undefined) return undefined;
+  const lab = await labFor(context, conun, { ...order, options: { ...ofJob, seed } });
+  if (lab === undefined) return undefined;
   const store = scheduledStore(conun.client, order, seed);
   const stamp = inputs.stamp(0, inputs.count);
   const earlier = await unchanged(context, await store.read(), stamp);
@@ -51,13 +52,23 @@ export async function prepareScheduled(
   }
 
   await checkDestination(order, (earlier ?? order.reused) !== undefined);
-  const work = { program, options: { ...estimateOptions(options), signal: context.signal } };
+  const work = { program, options: { ...scheduledOptions(order), signal: context.signal } };
   await requireFittingMachine(conun.client, work);
-  context.out.note(scheduledPlan(inputs.count, termsOf(work), lab.names), "plan");
+  const readers = options.private ? await readersOf(lab, context.signal) : [];
+  const plan = { tasks: inputs.count, budget: options.budget, isChecked: ofJob.check !== 0, readers };
+  context.out.note(
+    scheduledPlan({ ...termsOf(work), isDeterministic: program.traits.isDeterministic, ...plan }, lab.names),
+    "plan",
+  );
   const { jobId } = earlier ?? (await store.add({ jobId: newJobId(), stamp }));
   await order.seed?.markUsed();
   await updateRecord(jobId, { seed: String(seed) });
   return submission(lab, order, jobId);
+}
+
+async function readersOf({ conun, names }: Lab, signal: AbortSignal): Promise<NonNullable<Estimate["readers"]>> {
+  const { getJobReaders } = await import("@conun/sdk/private");
+  return getJobReaders(conun.client, names.directory?.pool?.id ?? 0, signal);
 }
 
 async function requireUncancelled({ id, status }: FoundJob): Promise<void> {
@@ -80,14 +91,15 @@ async function unchanged(
 }
 
 function submission({ conun, names, validator, program }: Lab, order: JobOrder, id: ResultSource["id"]): Submission {
-  const { inputs, options } = order;
+  const { inputs } = order;
+  const options: JobOrder["options"] & WaitingOptions = order.options;
   let job: ScheduledJob | undefined;
   const start = (context: Context, { onStored, onResult }: Follower): ScheduledJob => {
-    const chosen = estimateOptions({ ...options, seed: order.seed?.value ?? 0n });
+    const chosen = scheduledOptions({ ...order, options: { ...options, seed: order.seed?.value ?? 0n } });
     const name = options.name ?? defaultJobName(program, chosen, options.command);
     const own = { name, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal: context.signal };
     const parts = { validator, program, client: conun.client, options: { ...chosen, ...own }, onResult };
-    job = new ScheduledJob({ ...parts, id, isDetachable: true });
+    job = new ScheduledJob({ ...parts, id, isDetachable: true, isChecked: options.check !== 0 });
     job.addAll(inputs.read(), inputs.count);
     job.end();
     const announce = (): void => {
@@ -102,7 +114,8 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
       ? cliError("INTERRUPTED", "Interrupted before the lab had all tasks, so the job was cancelled.")
       : error;
   return {
-    ...{ id, names, tasks: inputs.count },
+    ...{ id, names, tasks: inputs.count, isPrivate: options.private === true },
+    checks: () => job?.checks ?? NO_CHECKS,
     goesOn: () => job?.isDetached === true,
     follow: (context, follower) =>
       start(context, follower).done.catch((error: unknown) => Promise.reject(explain(context, error))),

@@ -73,6 +73,6 @@ export class Submitter implements AsyncDisposable {
   };
 }
 
-/** The scheduler makes no checks. Placeholders can change a program after its eligibility was judged. */
+/** The steps of a workflow get no spot checks. Placeholders can change a program after its eligibility was judged. */
 const isForMarket = ({ check, ...options }: MapArguments["options"] & CommandOptions): boolean =>
   check !== 0 || isForOneJob(options) || options.compare !== undefined || options.placeholders !== false;

@@ -1,0 +1,59 @@
+/** Decides whether a lab's scheduler runs a command's job. */
+import type { MapOptions } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
+import { honours, isSchedulable, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { type AppendOptions, isForOneJob } from "../append.ts";
+import type { Lab } from "../last-lab.ts";
+import { estimateOptions } from "../options.ts";
+import { showPreparing } from "../plan/preparing.ts";
+import { describeEmptiness, describeFailures, describeSameness, requireAble } from "../plan/warnings.ts";
+import { withInputNumbers } from "../record/task-numbers.ts";
+import type { JobOrder } from "../submit/post.ts";
+
+type Order = Pick<JobOrder, "indexes" | "inputs" | "program" | "reused"> & { readonly options: AppendOptions };
+
+/** A command's options as the scheduler's job takes them. */
+export function scheduledOptions({ options, reused = 0 }: Pick<Order, "options" | "reused">): MapOptions {
+  const { tolerance, compareIgnore, allowFailures } = options;
+  // Reused results show that the program works, and the tasks that remain may be just those that always fail.
+  const trial = { trial: allowFailures !== true, trialMayFail: allowFailures === true || reused > 0 };
+  return { ...estimateOptions(options), tolerance, compareIgnore, ...trial };
+}
+
+/**
+ * @returns The lab whose scheduler runs the job; undefined if the job goes to the market.
+ * @throws If the trial of a WebAssembly program refuses the job.
+ */
+export async function labFor(context: Context, conun: Conun, order: Order): Promise<Lab | undefined> {
+  const { program, options } = order;
+  const { check, ...others } = options;
+  if (context.dryRun || check || isForOneJob(others) || others.compare !== undefined) return undefined;
+  const chosen = scheduledOptions(order);
+  if (!honours(chosen)) return undefined;
+  const names = await readNames(conun.client, context.signal);
+  const validator = schedulerOf(names.directory, chosen.pool);
+  if (validator === undefined) return undefined;
+  const measured = program.traits.isDeterministic ? await tryHere(context, conun, order, chosen) : undefined;
+  return isSchedulable(program.traits, { ...chosen, measured })
+    ? { conun, names, validator, program, measured }
+    : undefined;
+}
+
+async function tryHere(
+  { out, signal }: Context,
+  { client }: Conun,
+  { program, inputs, indexes }: Order,
+  chosen: MapOptions,
+): Promise<Lab["measured"]> {
+  using shown = showPreparing(out, program);
+  shown.measuring();
+  const measured = await runTrial(client, program, inputs.read(), { ...chosen, signal });
+  const numbered = withInputNumbers(measured, indexes);
+  requireAble(numbered, !chosen.trialMayFail);
+  for (const text of [describeFailures(numbered), describeEmptiness(measured), describeSameness(measured)]) {
+    if (text !== undefined) out.note(`warning: ${text}`);
+  }
+  return measured;
+}

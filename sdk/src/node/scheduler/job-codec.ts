@@ -1,0 +1,133 @@
+import { trapName, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import type { Client } from "../../client/client.ts";
+import { signing } from "../../client/write.ts";
+import { failure } from "../../errors/failure.ts";
+import { isLost, undelivered } from "../../files/stored-output.ts";
+import type { LogWarnings } from "../../logs/warnings.ts";
+import { withDetails } from "../../requester/pools/details.ts";
+import type { StreamResult } from "../../requester/streams/types.ts";
+import type { TaskResult } from "../../scheduler/messages.ts";
+import { keptUntil, type PayloadHead, Payloads, storageUrlOf } from "../../scheduler/payloads.ts";
+import { type InputParts, joinInput } from "../../scheduler/task-input.ts";
+import { httpStorage } from "../../storage/http/http-storage.ts";
+import { publishProgram } from "../../storage/publish/objects.ts";
+import type { Storage } from "../../storage/storage.ts";
+import { termsOf, type Work } from "./task-terms.ts";
+
+export interface ScheduledResult extends StreamResult {
+  /** The name of the machine that has computed it. */
+  readonly machine: string;
+  /** The thread-microseconds that it has cost. */
+  readonly micros: number;
+}
+
+interface JobCodecParts {
+  readonly client: Client;
+  readonly validator: string;
+  readonly name: string;
+  readonly isPrivate: boolean;
+  readonly signal: AbortSignal;
+}
+
+type Ending = Pick<PayloadHead<"result">, "code" | "kind" | "steps">;
+type Sandbox = NonNullable<PayloadHead<"job">["sandbox"]>;
+
+/** A scheduler's machines are trusted to keep to each task's own disk limit. */
+const TRAITS = { isDeterministic: false, diskBytes: Number.POSITIVE_INFINITY } as const;
+const NOTHING = new Uint8Array(0);
+
+/** It takes long to load, and most jobs do not need it. */
+const encryption = () => import("../../private/scheduled.ts");
+
+/** Encodes the descriptions and inputs of a user's job, and decodes its results. For a private job, it encrypts too. */
+export class JobCodec {
+  readonly storage: Storage;
+  readonly #parts: JobCodecParts;
+  readonly #programs = new WeakMap<Uint8Array, Pick<Sandbox, "program" | "secret">>();
+  #payloads: Payloads | undefined;
+
+  constructor(parts: JobCodecParts) {
+    this.#parts = parts;
+    this.storage = httpStorage({ url: storageUrlOf(parts.validator) });
+  }
+
+  /** The description of the job itself. @throws ConunError `POOL_UNFIT` if no machine could read it; StorageError. */
+  async describeJob(work: Work): Promise<Uint8Array> {
+    const { client, name, isPrivate, signal } = this.#parts;
+    if (!isPrivate) return this.describe(work);
+    const envelope = await (await encryption()).createJobEnvelope(client, name, await this.describe(work), signal);
+    return new Payloads(this.storage).encode({ type: "envelope" }, envelope, signal);
+  }
+
+  /** A program with its limits. @throws StorageError */
+  async describe(work: Work): Promise<Uint8Array> {
+    const { client, signal } = this.#parts;
+    const { bytes, traits } = work.program;
+    const { memoryBytes, outputBytes, storesFiles, steps } = termsOf(work);
+    const head = { type: "job", requester: signing(client).address, outputBytes, storesFiles } as const;
+    const payloads = await this.#open();
+    if (!traits.isDeterministic) return payloads.encode(head, bytes, signal);
+    const sandbox = { ...(await this.#store(bytes)), pages: memoryBytes / WASM_PAGE_BYTES, steps };
+    return payloads.encode({ ...head, sandbox }, NOTHING, signal);
+  }
+
+  /** @throws StorageError */
+  async encodeInput(index: number, parts: InputParts): Promise<Uint8Array> {
+    const { head, bytes } = joinInput(parts);
+    return (await this.#open()).encode(head, bytes, this.#parts.signal, index);
+  }
+
+  /**
+   * @param number The task's, as its user knows it.
+   * @throws ConunError `JOB_PRIVATE` if it is not encrypted for the task with this index; StorageError.
+   */
+  async decodeResult(
+    number: number,
+    { index, machine, micros }: Pick<TaskResult, "index" | "machine" | "micros">,
+    encoded: Uint8Array,
+  ): Promise<{ readonly result: ScheduledResult; readonly warnings?: LogWarnings | undefined }> {
+    const { validator, signal } = this.#parts;
+    const resultWith = ({ kind, code, steps }: Ending, output: Uint8Array): ScheduledResult => {
+      const ending = { kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps: BigInt(steps) };
+      const text = (): string => new TextDecoder().decode(output);
+      return { index: number, ...ending, output, text, check: "unchecked", machine, micros };
+    };
+    try {
+      const { head, bytes, task = index } = await (await this.#open()).decode("result", encoded, signal);
+      if (task !== index) throw failure("JOB_PRIVATE", `The server has sent another task's result for task ${number}.`);
+      const { logBytes, warnings } = head;
+      if (logBytes === undefined) {
+        const source = { storage: this.storage, providers: [storageUrlOf(validator)] };
+        return { result: withDetails(resultWith(head, bytes), TRAITS, source), warnings };
+      }
+      const end = bytes.length - logBytes;
+      return {
+        result: { ...resultWith(head, bytes.subarray(0, end)), ...(logBytes > 0 && { log: bytes.subarray(end) }) },
+      };
+    } catch (error) {
+      if (!isLost(error)) throw error;
+      return { result: undelivered(resultWith({ kind: "trapped", code: 0, steps: 0 }, NOTHING)) };
+    }
+  }
+
+  async #open(): Promise<Payloads> {
+    const { client, name, isPrivate } = this.#parts;
+    this.#payloads ??= new Payloads(
+      this.storage,
+      isPrivate ? await (await encryption()).cipherOfOwnJob(client, name) : undefined,
+    );
+    return this.#payloads;
+  }
+
+  /** Programs of one language share most of their blocks, which storage and machines then have already. */
+  async #store(bytes: Uint8Array): Promise<Pick<Sandbox, "program" | "secret">> {
+    const { client, isPrivate, signal } = this.#parts;
+    const known = this.#programs.get(bytes);
+    if (known !== undefined) return known;
+    const own = isPrivate ? await (await encryption()).encryptOwnProgram(client, bytes) : undefined;
+    const { cid, size } = await publishProgram(own?.encrypted ?? bytes, this.storage, { until: keptUntil(), signal });
+    const stored = { program: { cid, size }, secret: own && { key: own.key, size: bytes.length } };
+    this.#programs.set(bytes, stored);
+    return stored;
+  }
+}

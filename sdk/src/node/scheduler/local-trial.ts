@@ -1,0 +1,42 @@
+// A WebAssembly job's first tasks run on its user's machine, which finds a broken program and a result that follows the date.
+import type { Client } from "../../client/client.ts";
+import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import type { Measurement } from "../../requester/local/measure.ts";
+import { runtimeOf } from "../../requester/local/runtime.ts";
+import type { MapOptions } from "../../requester/options.ts";
+import { withDateCheck } from "../../requester/plan/date-check.ts";
+import { LOOKED_AT, lookAt } from "../../requester/plan/estimate.ts";
+import { peekInputs, type TaskInputs } from "../../requester/plan/inputs.ts";
+import { chooseSeed } from "../../requester/plan/job-seed.ts";
+import { MEASURED_TASKS, Measuring } from "../../requester/plan/measuring.ts";
+import type { LoadedProgram } from "../../requester/plan/program.ts";
+
+/** A task that takes longer may need checkpoints, which only the market's segments give to WebAssembly. */
+const TRIAL_STEPS = 5n * ORDINARY_STEPS;
+
+/**
+ * @param inputs They are read to their end.
+ * @returns Undefined if a task is long, or this machine can run none.
+ * @throws ConunError `PROGRAM_REFUSED`; the signal's reason.
+ */
+export async function runTrial(
+  client: Client,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: MapOptions,
+): Promise<Measurement | undefined> {
+  const seed = chooseSeed(undefined, options);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, seed);
+  const runtime = runtimeOf(client);
+  const measuring = new Measuring(program, options, runtime, TRIAL_STEPS);
+  const checked = withDateCheck(measuring, program, options, runtime);
+  try {
+    await checked.first(first);
+    await lookAt(all, LOOKED_AT, options.signal);
+    if ((await measuring.unfinished(sizes(), 0)) !== undefined) return undefined;
+    const measured = await checked.largest(sizes());
+    return measured && { seed, ...measured };
+  } finally {
+    checked.stop();
+  }
+}

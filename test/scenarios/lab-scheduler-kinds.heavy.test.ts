@@ -1,0 +1,132 @@
+// WebAssembly, private jobs, budgets, spot checks and moving checkpoints, through the scheduler of a real validator.
+import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { type Computer, type Lab, startLab } from "../lib/lab.ts";
+import { joinDesktops, moveTraining } from "../lib/moving-training.ts";
+import { testImage } from "../lib/podman.ts";
+import type { Program } from "../lib/process.ts";
+import { startPython, succeeded } from "../lib/snakemake.ts";
+
+const SQUARE = `import sys
+number = int(input())
+print("thinking of", number, file=sys.stderr)
+while number == 99:
+    pass
+1 / (number - 77)
+print(number**2)
+`;
+
+const CALLS = `import conun
+def cube(number):
+    return number**3
+print(list(conun.map(cube, range(4), progress=False)))
+with conun.Executor(progress=False) as pool:
+    print(pool.submit(cube, pool.submit(cube, 2).result()).result())
+`;
+
+const TRAINING = `read step < /checkpoint/step || step=0; echo "starting at $step" >&2
+while [ ! -e /tmp/last ]; do sleep 1; step=$((step + 1)); echo $step > /checkpoint/step; done; echo trained`;
+
+describeWithEngines("each kind of job in a lab with a scheduler", function () {
+  this.timeout(900_000);
+  let lab: Lab;
+  let ada: Computer;
+  let workers: Map<string, Program>;
+  let image: string;
+
+  const read = (...path) => readFileSync(join(ada.folder, ...path), "utf8");
+  const json = async (line) => JSON.parse((await ada.run(`conun ${line} --output json`)).out);
+  const newestJob = async () => (await json("job list")).jobs[0];
+  const shell = (line, script) => [...`conun job map --image ${image} ${line} -- sh -c`.split(" "), script];
+  function lines(name, values) {
+    writeFileSync(join(ada.folder, name), `${values.join("\n")}\n`);
+    return `--lines ${name} --out ${name}-out`;
+  }
+
+  before(async () => {
+    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    [ada, workers] = await Promise.all([lab.user("ada"), joinDesktops(lab)]);
+    image = await testImage(lab.computer("image").folder, ["sh", "sleep"]);
+    writeFileSync(join(ada.folder, "square.py"), SQUARE);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("runs WebAssembly, with the log of a failed task and a limit for an endless one", async () => {
+    const inputs = lines("a", [10, 11, 12, 13, 14, 15, 16, 17, 77, 99, 18]);
+    const log = await ada.refused(`conun job map square.py ${inputs} --seconds 2`);
+    expect(log).to.contain("task 8 failed on pc").and.contain("task 9 failed on pc");
+    expect(read("a-out", "10.out")).to.equal("324\n");
+    expect(read("a-out", ".stderr", "8.txt"))
+      .to.contain("square.py")
+      .and.contain("ZeroDivisionError");
+    const job = await newestJob();
+    expect(job).to.include({ tasks: 11, failed: 2 });
+    expect((await ada.run(`conun job logs ${job.id} 0`)).out).to.contain("thinking of 10");
+  });
+
+  it("refuses WebAssembly whose result follows the date, before any task", async () => {
+    writeFileSync(join(ada.folder, "year.js"), "console.log(new Date().getFullYear());\n");
+    const before = await newestJob();
+    expect(await ada.refused(`conun job map year.js ${lines("b", [1, 2])}`)).to.match(/date|clock/);
+    expect((await newestJob()).id).to.equal(before.id);
+  });
+
+  it("runs Python's functions in the sandbox", async () => {
+    writeFileSync(join(ada.folder, "calls.py"), CALLS);
+    const { out } = await succeeded(startPython(ada, ada.folder, ["calls.py"]));
+    expect(out).to.equal("[0, 1, 8, 27]\n512\n");
+    for (const { log } of workers.values()) expect(log).not.to.match(/claim|commit(ted)? to a/i);
+  });
+
+  it("keeps a private job's program, inputs, results, logs and name from the server", async () => {
+    const script = 'read word; echo "whispered $word" >&2; echo "answered $word"; exit 10';
+    const log = await ada.refused(shell(`${lines("c", ["mysterious"])} --private --name undercover`, script));
+    expect(log).to.contain("private; only you and pc").and.contain("exit code 10");
+    const { id } = await newestJob();
+    await ada.refused(`conun job get ${id} --out c-again`);
+    expect(read("c-again", "0.out")).to.equal("answered mysterious\n");
+    expect((await ada.run(`conun job logs ${id}`)).out).to.contain("whispered mysterious");
+    expect(await lab.server.refused(`conun job get ${id} --out stolen`)).to.contain("private");
+
+    writeFileSync(join(ada.folder, "hidden.py"), 'print("answered", input()[::-1])\n');
+    await ada.run(`conun job map hidden.py ${lines("d", ["mysterious"])} --private`);
+    expect(read("d-out", "0.out")).to.equal("answered suoiretsym\n");
+    const stored = globSync("lab/server/data/{scheduler*,storage/**}", { cwd: lab.server.folder })
+      .map((path) => join(lab.server.folder, path))
+      .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+    const leaks = stored.filter((path) =>
+      /mysterious|whispered|answered |undercover/.test(readFileSync(path, "latin1")),
+    );
+    expect([stored.length > 3, leaks]).to.deep.equal([true, []]);
+  });
+
+  it("ends a job at its budget, and one whose first tasks all fail", async () => {
+    const numbers = [...Array(400).keys()];
+    const log = await ada.refused(shell(`${lines("e", numbers)} --budget 0.003`, "sleep 1"));
+    expect(log).to.contain("used up its budget");
+    expect(BigInt((await newestJob()).spent)).to.be.within(2n * 10n ** 15n, 3n * 10n ** 15n);
+    const failing = await ada.refused(shell(lines("f", numbers), "sleep 0.6; echo hopeless >&2; exit 3"));
+    expect(failing).to.contain("all failed, so it was cancelled").and.contain("hopeless");
+  });
+
+  it("has another machine check a sample", async () => {
+    const { out } = await ada.run(shell(lines("g", [...Array(100).keys()]), "read number; sleep 0.2; echo $number"));
+    expect(out).to.match(/passed; [12] results? checked/);
+    expect(await newestJob()).to.include({ tasks: 100 });
+  });
+
+  it("moves a private task with its checkpoint through a pause, a shutdown and a crash", async () => {
+    writeFileSync(join(ada.folder, "h"), "1\n");
+    const command = `conun job map --image ${image} --lines h --private`;
+    const posting = { run: (line) => ada.run([...line.split(" "), "--", "sh", "-c", TRAINING]) };
+    const { jobId } = await moveTraining(lab, workers, posting, command);
+    await ada.run(`conun job get ${jobId} --out trained`);
+    expect(read("trained", "0.out")).to.equal("trained\n");
+    const { out } = await ada.run(`conun job logs ${jobId} 0`);
+    const starts = [...out.matchAll(/starting at (\d+)/g)].map(([, step]) => Number(step));
+    expect(starts, out).to.have.length(4);
+    expect(new Set(starts).size, out).to.equal(4);
+  });
+});
