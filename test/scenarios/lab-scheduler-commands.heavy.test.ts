@@ -1,6 +1,6 @@
 // The job commands through the scheduler of a real validator, with real workers and containers.
 import { randomUUID } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
@@ -77,6 +77,24 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(textAt("again", "first.txt")).to.equal("slept 0\n");
     expect(await bob.refused(`conun job get ${jobId} --out stolen`)).to.contain("Only its user and the administrator");
     expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("The lab's scheduler runs job");
+  });
+
+  it("leaves no plain text of a job's program, files or large values in the lab's storage", async () => {
+    const mark = "confidential";
+    writeInputs("own", { "large.txt": mark.repeat(1_000_000), "medium.txt": mark.repeat(10_000) });
+    const copy = (out, script, ...more) => [
+      ...["conun", "job", "map", "--image", image, "own", "--out", out, ...more],
+      ...["--", "sh", "-c", script],
+    ];
+    const print = `read -r line; echo "$line" # ${mark}`;
+    const { log } = await ada.run(copy("as-files", `exec < {}; ${print}`, "--placeholders"));
+    expect(log).to.contain("readable only by the job's user").and.to.contain("2 input files");
+    await ada.run(copy("as-values", print));
+    for (const out of ["as-files", "as-values"])
+      for (const name of ["large.txt", "medium.txt"]) expect(textAt(out, name) === textAt("own", name)).to.equal(true);
+    const blocks = globSync(`${lab.server.folder}/**/storage/blocks/*/*.data`);
+    expect(blocks.length).to.be.above(24);
+    expect(blocks.filter((path) => readFileSync(path).includes(mark))).to.deep.equal([]);
   });
 
   it("shows a task's log while it runs, to its user and the administrator alone", async () => {

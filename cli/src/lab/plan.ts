@@ -16,6 +16,8 @@ import { count, pairs, type Row } from "../output/output.ts";
 import { LAB_WORDS } from "./words.ts";
 
 export const dataText = (isPrivate: boolean): string => (isPrivate ? "private" : "readable by lab members");
+export const scheduledDataText = (isPrivate: boolean): string =>
+  isPrivate ? "private" : "readable only by the job's user, the administrator and the machines that run it";
 
 function limitsRow(plan: PoolPlan): Row {
   const { spec, unknown, stepsPerSecond } = plan;
@@ -63,7 +65,7 @@ export function scheduledPlan(plan: ScheduledPlan, names: Names): string {
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ["quota", `${budget === undefined ? "" : `${usageText(budget, "up to")}; `}only the time used counts`],
     ["checks", plan.isChecked ? sample : "spot checks are off"],
-    ["data", readers === undefined ? dataText(false) : `private; only you and ${readers} can read it`],
+    ["data", readers === undefined ? scheduledDataText(false) : `private; only you and ${readers} can read it`],
   ]);
 }
 

@@ -2,6 +2,7 @@
 
 export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
+export { storageKeys } from "../node/scheduler/storage-keys.ts";
 export { wholeOf } from "../private/blobs.ts";
 export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";

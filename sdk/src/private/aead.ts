@@ -26,7 +26,10 @@ export async function webAead(keys: AeadKeys): Promise<Aead> {
       const message = concat([additionalData, ...parts]) as Bytes;
       const iv = new Uint8Array(await subtle.sign("HMAC", nonceKey, message), 0, NONCE_BYTES);
       const plain = message.subarray(additionalData.length);
-      return concat([iv, new Uint8Array(await subtle.encrypt({ name: "AES-GCM", iv, additionalData }, dataKey, plain))]);
+      return concat([
+        iv,
+        new Uint8Array(await subtle.encrypt({ name: "AES-GCM", iv, additionalData }, dataKey, plain)),
+      ]);
     },
     async decrypt(additionalData, ciphertext) {
       const algorithm = { name: "AES-GCM", iv: ciphertext.subarray(0, NONCE_BYTES), additionalData };

@@ -1,11 +1,14 @@
 // What clients and machines put into the payloads of the scheduler's messages. The scheduler itself reads none of it.
+import { type Hex, toHex } from "@conun/vm";
 import { z } from "zod";
 import { failure } from "../errors/failure.ts";
 import { transferLimit } from "../outages/limit.ts";
 import { throughOutage } from "../outages/retry.ts";
+import { decryptBlob, encryptBlob, encryptedBlobSize, wholeOf } from "../private/blobs.ts";
 import type { TaskCipher } from "../private/tasks.ts";
 import { decodeMessage, encodeMessage } from "../protocol/framing.ts";
-import type { Storage } from "../storage/storage.ts";
+import { LEAF_BYTES } from "../storage/cid.ts";
+import type { Storage, Stored } from "../storage/storage.ts";
 import { SCHEDULER_LIMITS } from "./messages.ts";
 
 /** Storage keeps large payloads and the files of tasks for this long. */
@@ -27,13 +30,15 @@ const HEADS = {
     type: z.literal("job"),
     /** The account that can free the tasks' files. */
     requester: hex(40),
+    /** The keys of output files follow from it. Those of a private job follow from its image's key instead. */
+    secret: hex(64).optional(),
     outputBytes: size,
     storesFiles: z.boolean(),
-    /** Set for WebAssembly, whose program is in storage, encrypted if it has a `secret`. */
+    /** Set for WebAssembly, whose program is in storage, encrypted with its `secret`. */
     sandbox: z
       .object({
         program: z.object({ cid: z.string(), size }),
-        secret: z.object({ key: hex(64), size }).optional(),
+        secret: z.object({ key: hex(64), size }),
         pages: count,
         steps: count.optional(),
       })
@@ -59,7 +64,7 @@ const HEADS = {
   }),
 };
 
-const storedSchema = z.object({ type: z.literal("stored"), cid: z.string(), size });
+const storedSchema = z.object({ type: z.literal("stored"), cid: z.string(), size, key: hex(64) });
 /** `task` is the index that the task has in the job that it was first submitted to. */
 const encryptedSchema = z.object({ type: z.literal("encrypted"), task: count });
 const PURPOSES = { job: "blob", envelope: "blob", input: "input", result: "result" } as const;
@@ -80,7 +85,13 @@ export const storageUrlOf = (validator: string): string => `${validator}/storage
 /** The Unix time until which storage keeps what a job stores now. */
 export const keptUntil = (): number => Math.floor(Date.now() / 1000) + KEPT_SECONDS;
 
-/** Encodes and decodes payloads. One that is too large for a message goes through storage, and the message names it. */
+/** A resumed job must get the same description again. Its secret keeps others from guessing its hash. */
+async function keyFor({ type }: PayloadHead, whole: Uint8Array<ArrayBuffer>): Promise<Hex> {
+  if (type !== "job") return toHex(crypto.getRandomValues(new Uint8Array(32)));
+  return toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", whole)));
+}
+
+/** Encodes and decodes payloads. One that is too large for a message is encrypted and stored, and the message has its CID and key. */
 export class Payloads {
   /** Set for a private job. */
   readonly cipher: TaskCipher | undefined;
@@ -97,17 +108,25 @@ export class Payloads {
     const encrypted = this.cipher && (await this.cipher.encrypt({ purpose: PURPOSES[head.type], index: task }, plain));
     const whole = encrypted ? encodeMessage({ type: "encrypted", task }, encrypted) : plain;
     if (whole.length <= SCHEDULER_LIMITS.payloadBytes) return whole;
-    const { cid, size } = await this.#patiently(() => this.#storage.put(whole, { until: keptUntil(), signal }), signal);
-    return encodeMessage({ type: "stored", cid, size });
+    const blob = { size: whole.length, key: await keyFor(head, whole) };
+    const put = async (): Promise<Stored> => {
+      const content = encryptBlob(blob, [whole]);
+      // One block is stored with one request, but only if it does not come as a stream.
+      const isSmall = encryptedBlobSize(blob.size) <= LEAF_BYTES;
+      return this.#storage.put(isSmall ? await wholeOf(content) : content, { until: keptUntil(), signal });
+    };
+    const { cid } = await this.#patiently(put, signal);
+    return encodeMessage({ type: "stored", cid, ...blob });
   }
 
   /** @throws StorageError, ConunError `JOB_PRIVATE`, or another error if the payload is not of this kind. */
   async decode<Type extends Kind>(type: Type, encoded: Uint8Array, signal: AbortSignal): Promise<Decoded<Type>> {
     let message = decodeMessage(encoded);
     if (Object(message.said).type === "stored") {
-      const { cid, size: maxBytes } = storedSchema.parse(message.said);
+      const { cid, ...blob } = storedSchema.parse(message.said);
+      const maxBytes = encryptedBlobSize(blob.size);
       const get = (): Promise<Uint8Array> => this.#storage.get(cid, { maxBytes, timeout: TRANSFER_MS, signal });
-      message = decodeMessage(await this.#patiently(get, signal));
+      message = decodeMessage(await wholeOf(decryptBlob(blob, [await this.#patiently(get, signal)])));
     }
     const parse = ({ said, payload }: typeof message): Decoded<Type> => ({
       head: HEADS[type].parse(said) as PayloadHead<Type>,

@@ -71,10 +71,9 @@ export async function lastLab(
   return undefined;
 }
 
-/** Takes over the lab's connection. Its program must be in storage. */
+/** Takes over the lab's connection. */
 export function keepLab({ config }: Context, options: KeyedOptions, lab: Lab): void {
-  const { publish: _, ...program } = lab.program;
-  kept = { lab: { ...lab, program }, config, shared: sharedPartOf(options), until: Date.now() + KEPT_MS };
+  kept = { lab, config, shared: sharedPartOf(options), until: Date.now() + KEPT_MS };
   closeAt(kept.until);
 }
 

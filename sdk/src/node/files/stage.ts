@@ -1,4 +1,5 @@
 // Turns tasks that name local files into ordinary ones, which list those files by content hash.
+import type { Hex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { failure } from "../../errors/failure.ts";
 import { filesArgument, filesOf, inputFilesOf } from "../../files/file-list.ts";
@@ -26,9 +27,9 @@ import { totalSize } from "../../sizes.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
 import { requireNoSecretFiles, SEARCHED_INPUT_FILES } from "../upload/secret-files.ts";
 import { describeSkippedResults, Selection, type UploadOptions } from "../upload/selection.ts";
-import { describeFile, readSmallFile } from "./describe.ts";
+import { changedError, describeFile, readSmallFile } from "./describe.ts";
 import { TaskFiles } from "./task-files.ts";
-import { uploadInputs } from "./upload.ts";
+import { type LocalFile, uploadInputs } from "./upload.ts";
 
 /** The default disk has room for this multiple of a task's inputs, which are often compressed. */
 const DISK_PER_INPUT = 4;
@@ -103,10 +104,12 @@ export async function stageFiles(
       hint: "Try again.",
     });
   };
-  const uploadFiles: LoadedProgram["uploadFiles"] = async (storage, wanted, signal) => {
+  const uploadFiles: LoadedProgram["uploadFiles"] = async (storage, wanted, signal, keyOf) => {
     const files = wanted.filter(({ cid }) => paths.has(cid));
-    const sources = files.map((file) => ({ path: paths.get(file.cid) as string, file }));
+    const given = files.map((file) => ({ path: paths.get(file.cid) as string, file }));
+    const sources = keyOf === undefined ? given : await encryptAll(given, keyOf, { ...options, signal });
     await uploadInputs(client, storage, sources, { signal, onProgress: progressOf("uploading", options) });
+    return new Map(files.map(({ cid }, at) => [cid, (sources[at] as LocalFile).file]));
   };
   const readFiles: LoadedProgram["readFiles"] = async (wanted) => {
     if (!wanted.every(({ cid }) => paths.has(cid))) return undefined;
@@ -160,18 +163,37 @@ async function hashAll(
     : undefined;
   const keyOf = account && ((cid: string) => account.blobKey(cid));
   const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
-  const show = progressOf("reading", options);
-  let done = 0;
-  const onBytes = (bytes: number): void => {
-    done = Math.min(total, done + bytes);
-    show(done, total);
-  };
+  const onBytes = counterOf("reading", total, options);
   const hash = async ([path, size]: readonly [string, number]): Promise<[string, StoredFile]> => {
     const file = await describeFile(path, { keyOf, onBytes, signal: options.signal });
     if (file.size === size) return [path, file];
     throw failure("FILES_UNREADABLE", `${path} changed while it was read.`, { hint: "Try again when it is complete." });
   };
   return new Map(await mapAtOnce(HASHED_AT_ONCE, sizes, hash));
+}
+
+/** Describes files as they are stored with these keys. Those that have a key keep it. */
+function encryptAll(
+  files: readonly LocalFile[],
+  keyOf: (cid: string) => Promise<Hex>,
+  options: Following,
+): Promise<LocalFile[]> {
+  const onBytes = counterOf("encrypting", totalSize(files.map(({ file }) => file)), options);
+  return mapAtOnce(HASHED_AT_ONCE, files, async ({ path, file }) => {
+    if (file.key !== undefined) return { path, file };
+    const ifUnchanged = (cid: string): Promise<Hex> =>
+      cid === file.cid ? keyOf(cid) : Promise.reject(changedError(path));
+    return { path, file: await describeFile(path, { keyOf: ifUnchanged, onBytes, signal: options.signal }) };
+  });
+}
+
+function counterOf(verb: string, total: number, options: Following): (bytes: number) => void {
+  const show = progressOf(verb, options);
+  let done = 0;
+  return (bytes) => {
+    done = Math.min(total, done + bytes);
+    show(done, total);
+  };
 }
 
 const progressOf =

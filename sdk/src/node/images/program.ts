@@ -72,8 +72,9 @@ export async function buildForTarget(
         const hint = "Build it with `conun.buildContainer(path, { private: true })`.";
         throw invalid("The image of a private job must be encrypted, and this one is not.", hint);
       }
-      const published = await publishImage(image, storage, { blobKey, onProgress, signal });
-      if (JSON.stringify(published) === JSON.stringify(stored)) return;
+      const published = await publishImage(image, storage, { blobKey: blobKey ?? job.blobKey, onProgress, signal });
+      if (blobKey === undefined && job.blobKey !== undefined) return published;
+      if (JSON.stringify(published) === JSON.stringify(stored)) return undefined;
       throw failure("IMAGE_INVALID", "The storage gave the image other CIDs than expected.", { hint: "Try again." });
     },
   };

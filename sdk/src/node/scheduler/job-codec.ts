@@ -12,6 +12,7 @@ import { type InputParts, joinInput } from "../../scheduler/task-input.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import { publishProgram } from "../../storage/publish/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
+import { JobUploads } from "./job-uploads.ts";
 import { termsOf, type Work } from "./task-terms.ts";
 
 export interface ScheduledResult extends StreamResult {
@@ -42,6 +43,7 @@ const encryption = () => import("../../private/scheduled.ts");
 /** Encodes the descriptions and inputs of a user's job, and decodes its results. For a private job, it encrypts too. */
 export class JobCodec {
   readonly storage: Storage;
+  readonly uploads: JobUploads;
   readonly #parts: JobCodecParts;
   readonly #programs = new WeakMap<Uint8Array, Pick<Sandbox, "program" | "secret">>();
   #payloads: Payloads | undefined;
@@ -49,6 +51,7 @@ export class JobCodec {
   constructor(parts: JobCodecParts) {
     this.#parts = parts;
     this.storage = httpStorage({ url: storageUrlOf(parts.validator) });
+    this.uploads = new JobUploads(this.storage, parts);
   }
 
   /** The description of the job itself. @throws ConunError `POOL_UNFIT` if no machine could read it; StorageError. */
@@ -59,14 +62,16 @@ export class JobCodec {
     return new Payloads(this.storage).encode({ type: "envelope" }, envelope, signal);
   }
 
-  /** A program with its limits. @throws StorageError */
+  /** Stores a program, and describes it with its limits. @throws StorageError */
   async describe(work: Work): Promise<Uint8Array> {
     const { client, signal } = this.#parts;
     const { bytes, traits } = work.program;
     const { memoryBytes, outputBytes, storesFiles, steps } = termsOf(work);
-    const head = { type: "job", requester: signing(client).address, outputBytes, storesFiles } as const;
+    const { secret } = this.uploads;
+    const head = { type: "job", requester: signing(client).address, secret, outputBytes, storesFiles } as const;
     const payloads = await this.#open();
-    if (!traits.isDeterministic) return payloads.encode(head, bytes, signal);
+    if (!traits.isDeterministic)
+      return payloads.encode(head, await this.uploads.storeImage(work.program, signal), signal);
     const sandbox = { ...(await this.#store(bytes)), pages: memoryBytes / WASM_PAGE_BYTES, steps };
     return payloads.encode({ ...head, sandbox }, NOTHING, signal);
   }
@@ -119,14 +124,14 @@ export class JobCodec {
     return this.#payloads;
   }
 
-  /** Programs of one language share most of their blocks, which storage and machines then have already. */
   async #store(bytes: Uint8Array): Promise<Pick<Sandbox, "program" | "secret">> {
-    const { client, isPrivate, signal } = this.#parts;
+    const { client, signal } = this.#parts;
     const known = this.#programs.get(bytes);
     if (known !== undefined) return known;
-    const own = isPrivate ? await (await encryption()).encryptOwnProgram(client, bytes) : undefined;
-    const { cid, size } = await publishProgram(own?.encrypted ?? bytes, this.storage, { until: keptUntil(), signal });
-    const stored = { program: { cid, size }, secret: own && { key: own.key, size: bytes.length } };
+    const own =
+      (await this.uploads.encryptProgram(bytes)) ?? (await (await encryption()).encryptOwnProgram(client, bytes));
+    const { cid, size } = await publishProgram(own.encrypted, this.storage, { until: keptUntil(), signal });
+    const stored = { program: { cid, size }, secret: { key: own.key, size: bytes.length } };
     this.#programs.set(bytes, stored);
     return stored;
   }

@@ -12,6 +12,7 @@ import { ENCLOSED, keptUntil, storageUrlOf } from "../../scheduler/payloads.ts";
 import { totalSize } from "../../sizes.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import type { Storage } from "../../storage/storage.ts";
+import { JobUploads } from "./job-uploads.ts";
 import { ScheduledJob, type ScheduledJobParts } from "./scheduled-job.ts";
 import type { Work } from "./task-terms.ts";
 
@@ -46,8 +47,6 @@ export class MixedJob implements AsyncDisposable {
   readonly #parts: MixedJobParts;
   readonly #storage: Storage;
   readonly #cancelled = new AbortController();
-  /** Programs that differ only in their resources share the function that publishes their image. */
-  readonly #published = new WeakMap<NonNullable<LoadedProgram["publish"]>, Promise<void>>();
   readonly #waiting = new Map<number, PromiseWithResolvers<StreamResult>>();
   #job: ScheduledJob | undefined;
   #isPrivate: boolean | undefined;
@@ -65,15 +64,15 @@ export class MixedJob implements AsyncDisposable {
   async add(work: Work, given: TaskInputs): Promise<AddedTask> {
     const { program, options } = work;
     const { signal } = options;
-    const { inputs, files, upload } = await collectFiles(
-      program,
-      searchedInputs(given, options),
-      options.private === true,
-    );
+    const { inputs, files } = await collectFiles(program, searchedInputs(given, options), options.private || undefined);
     const input = await firstTask(inputs, program.name);
     // The files of a private task are named by their ciphertext.
     const enclosed = isEnclosable(files()) && !options.private ? await program.readFiles?.(files()) : undefined;
-    await Promise.all([this.#publish(work), enclosed ?? upload(this.#storage, signal)]);
+    const uploads = new JobUploads(this.#storage, { ...this.#parts, isPrivate: options.private === true });
+    const [uploaded] = await Promise.all([
+      enclosed === undefined ? uploads.storeFiles(program, files(), signal) : undefined,
+      uploads.storeImage(program, signal),
+    ]);
     signal?.throwIfAborted();
     this.#isPrivate ??= options.private === true;
     if (this.#isPrivate !== (options.private === true)) {
@@ -82,10 +81,10 @@ export class MixedJob implements AsyncDisposable {
     this.#job ??= this.#start(program);
     const job = this.#job;
     const hold = { jobId: job.id, until: keptUntil() };
-    if (enclosed === undefined) await holdFiles(this.#parts.client, this.#storage, hold, files(), signal);
+    await holdFiles(this.#parts.client, this.#storage, hold, [...(uploaded?.values() ?? [])], signal);
     signal?.throwIfAborted();
     const ending = Promise.withResolvers<StreamResult>();
-    const number = job.addOwn({ ...work, input, enclosed, onRefused: ending.reject });
+    const number = job.addOwn({ ...work, input, enclosed, uploaded, onRefused: ending.reject });
     this.#waiting.set(number, ending);
     const forget = (): boolean => this.#waiting.delete(number);
     ending.promise.then(forget, forget);
@@ -100,18 +99,7 @@ export class MixedJob implements AsyncDisposable {
     await this.#job?.done.catch(() => undefined);
   }
 
-  /** What has failed is tried again for the next task. */
-  async #publish({ program: { publish }, options }: Work): Promise<void> {
-    if (publish === undefined) return;
-    try {
-      await this.#published.getOrInsertComputed(publish, () => publish(this.#storage, options));
-    } catch (error) {
-      this.#published.delete(publish);
-      throw error;
-    }
-  }
-
-  #start({ publish: _, ...program }: LoadedProgram): ScheduledJob {
+  #start(program: LoadedProgram): ScheduledJob {
     const { client, validator, name, onWarning, onFailure } = this.#parts;
     const { signal } = this.#cancelled;
     const onResult = async (result: StreamResult): Promise<void> => this.#waiting.get(result.index)?.resolve(result);

@@ -30,6 +30,7 @@ import { CheckJob, type CheckJobParts } from "./check-job.ts";
 import { FirstFailures } from "./first-failures.ts";
 import { JobCodec, type ScheduledResult } from "./job-codec.ts";
 import { failureOf, givingUp } from "./job-troubles.ts";
+import { type UploadedFiles, withUploadedFiles } from "./job-uploads.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
 import { type CheckTally, NO_CHECKS, SpotChecks } from "./spot-checks.ts";
@@ -52,8 +53,9 @@ export interface ScheduledJobParts extends ResultReceiverParts {
 /** A task with a program and limits of its own. */
 export interface OwnTask extends Work {
   readonly input: TaskInput;
-  /** The contents of its files. Without them, the files must be in storage, and held for the job. */
+  /** The contents of its files. Without them, the files must be uploaded, and held for the job. */
   readonly enclosed: readonly Uint8Array[] | undefined;
+  readonly uploaded: UploadedFiles | undefined;
   /** Gets the reason why the task cannot start. The task is withdrawn, and the job goes on. */
   readonly onRefused: (error: unknown) => void;
 }
@@ -138,21 +140,21 @@ export class ScheduledJob {
   addAll(given: TaskInputs, count: number): void {
     const { client, validator, program, options } = this.#parts;
     const { signal } = this.#cancelled;
-    const { storage } = this.#codec;
+    const { storage, uploads } = this.#codec;
     const mayFail = program.traits.isDeterministic || options.trial === false || options.trialMayFail;
     let number = this.#count;
     this.#count += count;
     if (!mayFail) this.#firstFailures ??= new FirstFailures(validator, this.id);
     this.#inTurn(async (session) => {
-      const { inputs, files, upload } = await collectFiles(
+      const { inputs, files } = await collectFiles(
         program,
         searchedInputs(given, options),
-        options.private === true,
+        options.private || undefined,
       );
-      await upload(storage, signal);
-      await holdFiles(client, storage, { jobId: this.id, until: keptUntil() }, files(), signal);
+      const uploaded = await uploads.storeFiles(program, files(), signal);
+      await holdFiles(client, storage, { jobId: this.id, until: keptUntil() }, [...uploaded.values()], signal);
       for await (const input of inputs) {
-        const index = await this.#submit(session, number++, await readTask(toTask(input, program.name)));
+        const index = await this.#submit(session, number++, await readTask(toTask(input, program.name)), uploaded);
         while (index - session.accepted > MAX_UNACCEPTED && !signal.aborted) {
           await new Promise<void>((resolve) => {
             this.#onAccepted = resolve;
@@ -167,12 +169,12 @@ export class ScheduledJob {
     this.#inTurn((session) => this.#submit(session, number, input));
   }
 
-  /** Its program must have been published. @returns Its number. */
+  /** Later tasks wait while its image is stored, so the caller does that first. @returns Its number. */
   addOwn(task: OwnTask): number {
     const number = this.skip();
     this.#own.set(number, task);
     this.#inTurn((session) =>
-      this.#submit(session, number, task.input).catch((error: unknown) => this.#refuse(number, error)),
+      this.#submit(session, number, task.input, task.uploaded).catch((error: unknown) => this.#refuse(number, error)),
     );
     return number;
   }
@@ -209,9 +211,8 @@ export class ScheduledJob {
   }
 
   async #open(): Promise<void> {
-    const { validator, program, options } = this.#parts;
+    const { validator, options } = this.#parts;
     const { signal } = this.#cancelled;
-    await program.publish?.(this.#codec.storage, { ...options, signal });
     this.#description = await this.#codec.describeJob(this.#parts);
     signal.throwIfAborted();
     this.#session = new JobSession({
@@ -286,8 +287,9 @@ export class ScheduledJob {
     this.#sending = this.#orCancel(this.#sending.then(next));
   }
 
-  async #submit(session: JobSession, number: number, input: TaskInput): Promise<number> {
-    const region = inputRegion({ ...input, seed: input.seed ?? deriveSeed(input, number, this.#seed) });
+  async #submit(session: JobSession, number: number, input: TaskInput, uploaded?: UploadedFiles): Promise<number> {
+    const seed = input.seed ?? deriveSeed(input, number, this.#seed);
+    const region = inputRegion({ ...withUploadedFiles(input, uploaded), seed });
     const own = this.#own.get(number);
     const description = own && (await this.#codec.describe(own));
     const payload = await this.#codec.encodeInput(session.submitted, { description, enclosed: own?.enclosed, region });

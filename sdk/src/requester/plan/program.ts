@@ -1,4 +1,4 @@
-import type { PinnedProgram } from "@conun/vm";
+import type { Hex, PinnedProgram } from "@conun/vm";
 import { ProgramRefused } from "@conun/vm";
 import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { ConunError } from "../../errors/error.ts";
@@ -6,6 +6,7 @@ import { failure } from "../../errors/failure.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { pinAnew } from "../../pinning.ts";
 import type { ProgramId } from "../../protocol/primitives.ts";
+import type { ContainerProgram } from "../../runtimes/container-program.ts";
 import { describeProgram, type ProgramDescription } from "../../runtimes/describe.ts";
 import type { AbortOptions, Storage } from "../../storage/storage.ts";
 
@@ -17,10 +18,15 @@ export interface NamedProgram {
   readonly bytes: Uint8Array;
   readonly name: string;
   /** Stores what the bytes refer to, such as the layers of an image. It is called when a job is prepared. */
-  readonly publish?: (
-    storage: Storage,
-    job?: AbortOptions & { readonly private?: boolean | undefined },
-  ) => Promise<void>;
+  readonly publish?: (storage: Storage, job?: PublishingJob) => Promise<EncryptedImage | undefined> | Promise<void>;
+}
+
+export type EncryptedImage = Pick<ContainerProgram, "config" | "layers">;
+
+interface PublishingJob extends AbortOptions {
+  readonly private?: boolean | undefined;
+  /** @internal Encrypts an image that was built without keys. The result then says how it is stored. */
+  readonly blobKey?: ((digest: string) => Promise<Hex>) | undefined;
 }
 
 /** Reads what is at a place; for places that are not http(s). */
@@ -32,8 +38,16 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
   /** Only a deterministic program has one. */
   readonly pinned?: PinnedProgram;
   readonly id: ProgramId;
-  /** @internal Set if tasks have input files on this machine: uploads those that a job needs. */
-  readonly uploadFiles?: (storage: Storage, files: readonly StoredFile[], signal?: AbortSignal) => Promise<void>;
+  /**
+   * @internal Set if tasks have input files on this machine: uploads those that a job needs. `keyOf` encrypts those that have no key.
+   * The result says how each is stored, by the CID that was given.
+   */
+  readonly uploadFiles?: (
+    storage: Storage,
+    files: readonly StoredFile[],
+    signal?: AbortSignal,
+    keyOf?: (cid: string) => Promise<Hex>,
+  ) => Promise<ReadonlyMap<string, StoredFile>>;
   /** @internal Set with `uploadFiles`: reads small files. Undefined if one of them is not on this machine. */
   readonly readFiles?: (files: readonly StoredFile[]) => Promise<Uint8Array[] | undefined>;
   /** What it finds as its first argument where a task has none: the name of its file. */

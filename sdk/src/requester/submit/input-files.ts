@@ -11,14 +11,18 @@ export interface InputsWithFiles {
   /** The files of the inputs that were read so far. */
   readonly files: () => StoredFile[];
   /** Uploads those that are on this machine. */
-  readonly upload: (storage: Storage, signal: AbortSignal | undefined) => Promise<void>;
+  readonly upload: (storage: Storage, signal: AbortSignal | undefined) => Promise<unknown>;
 }
 
-/** Collects the input files of a job's tasks. Reading the inputs throws `ARGUMENT_INVALID` if they do not fit the program. */
+/**
+ * Collects the input files of a job's tasks. Reading the inputs throws `ARGUMENT_INVALID` if they do not fit the program.
+ *
+ * @param isPrivate Left out for a scheduled job that is not private, which takes files with and without keys.
+ */
 export async function collectFiles(
   { traits, uploadFiles }: LoadedProgram,
   given: TaskInputs,
-  isPrivate: boolean,
+  isPrivate?: boolean,
 ): Promise<InputsWithFiles> {
   const found = new Map<string, StoredFile>();
   const files = (): StoredFile[] => [...found.values()];
@@ -35,7 +39,7 @@ export async function collectFiles(
         },
       );
     }
-    if (filesOf(list).some(({ key }) => (key !== undefined) !== isPrivate)) {
+    if (isPrivate !== undefined && filesOf(list).some(({ key }) => (key !== undefined) !== isPrivate)) {
       const message = `The input files were stored for a ${isPrivate ? "public" : "private"} job, and this one is not.`;
       throw failure("ARGUMENT_INVALID", message, { hint: "Post a new job from the local files." });
     }

@@ -12,6 +12,7 @@ import {
   type Payloads,
   type ReceivedInput,
   roundSteps,
+  storageKeys,
   wholeOf,
 } from "@conun/sdk/internal/scheduler";
 import { decryptBlob } from "@conun/sdk/private";
@@ -160,7 +161,7 @@ export class ScheduledProgram implements Disposable {
     if (sandbox === undefined)
       return { terms, program, executable: await library.load(containers, program, source, signal) };
     const stored = await library.fetchProgram(sandbox.program, source, signal);
-    const plain = sandbox.secret ? await wholeOf(decryptBlob(sandbox.secret, [stored])) : stored;
+    const plain = await wholeOf(decryptBlob(sandbox.secret, [stored]));
     const executable = await library.loadSandboxed(plain, source, signal);
     // The owner's lists of programs need the id, which only loading gives.
     const refusal = judgeLists(directory.userOf(terms.requester)?.accounts ?? [], executable.id, policy);
@@ -191,7 +192,7 @@ export class ScheduledProgram implements Disposable {
     const { validator, url, storage, payloads } = this.#lab;
     const { job, index, isRepeated } = task;
     const { terms, program, executable } = prepared;
-    const { requester, sandbox } = terms;
+    const { requester, sandbox, secret } = terms;
     const limits = limitsOf(task, terms);
     const logs: { run?: RunLog; failure?: Uint8Array } = {};
     const place = { job: { id: job.name, url, requester }, task: index, isRepeated };
@@ -209,7 +210,7 @@ export class ScheduledProgram implements Disposable {
         client,
         { jobId: job.name as Hex, hint: "", storage, until: keptUntil(), requester },
         paths,
-        options,
+        secret === undefined ? options : { ...options, keyOf: storageKeys(secret) },
       );
     // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
     const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;

@@ -92,7 +92,7 @@ async function buildContainer(
     ...built,
     publish: async (...args) => {
       using _ = shown;
-      await built.publish?.(...args);
+      return (await built.publish?.(...args)) ?? undefined;
     },
   };
 }

@@ -8,7 +8,7 @@ import {
   someNames,
 } from "@conun/sdk/internal/status";
 import type { Context } from "../../../globals.ts";
-import { dataText } from "../../../lab/plan.ts";
+import { scheduledDataText } from "../../../lab/plan.ts";
 import { LAB_WORDS } from "../../../lab/words.ts";
 import { pairs, timeText } from "../../../output/output.ts";
 import { readRecord } from "../record/record.ts";
@@ -40,7 +40,7 @@ export async function describeScheduled({ out }: Context, job: FoundJob): Promis
       ["progress", `${countsText(tasks) || "no tasks"}${failed === 0 ? "" : `; ${failed} failed`}`],
       ["machines", someNames(machines.map((machine) => `${machine.tasks} on ${machine.name}`)) || undefined],
       ["used", LAB_WORDS.amount(spent)],
-      ["data", dataText(job.isPrivate)],
+      ["data", scheduledDataText(job.isPrivate)],
     ]),
   );
 }

@@ -12,9 +12,9 @@ export class UploadTurns {
   applyTo(program: LoadedProgram): void {
     const { uploadFiles: upload, traits } = program;
     if (upload === undefined || (traits.inputBytes ?? 0) < LARGE_BYTES) return;
-    const uploadFiles: typeof upload = async (storage, files, signal) => {
+    const uploadFiles: typeof upload = async (storage, files, signal, keyOf) => {
       using _ = await this.#turn.take(signal);
-      await upload(storage, files, signal);
+      return await upload(storage, files, signal, keyOf);
     };
     Object.assign(program, { uploadFiles });
   }
