@@ -2,11 +2,13 @@ import { once } from "node:events";
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { encodeMessage } from "@conun/sdk/internal";
 import { JobSession, MachineSession, SCHEDULER_LIMITS } from "@conun/sdk/internal/scheduler";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { Database } from "../src/scheduler/database.ts";
+import { TaskTable } from "../src/scheduler/table.ts";
 import { dial, keepConnected, serveScheduler } from "./lib/scheduler-sockets.ts";
 
 const RESOURCES = { threads: 1, memoryMib: 1, gpus: 0, seconds: 60 };
@@ -27,6 +29,17 @@ describe("a lab's scheduler on WebSockets", function () {
     ({ url } = stack.use(await serveScheduler(database, (error) => errors.push(error.message))));
   });
   afterEach(() => stack.disposeAsync());
+
+  it("gives no task the id of one that a restored table has lost", async () => {
+    const ids = [];
+    for (const lost of [new Database(":memory:"), new Database(":memory:")]) {
+      const table = new TaskTable(stack.use(lost));
+      for (const index of [0, 1]) table.addTask(1, index, RESOURCES, Uint8Array.of());
+      ids.push(...lost.all("SELECT id FROM tasks").map(({ id }) => id));
+      await sleep(5);
+    }
+    expect(new Set(ids).size).to.equal(4);
+  });
 
   it("returns each result once, although its disk is full for a while", async () => {
     const run = ({ input }, done) => {

@@ -67,6 +67,7 @@ const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tas
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
   is_over_budget AS isOverBudget, is_mixed AS isMixed FROM jobs`;
+const IDS_PER_MS = 1_000;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
 const columnsOf = ({ status, machines, lost, starts }: TaskState): (string | number)[] => [
@@ -145,8 +146,10 @@ export class TaskTable {
   addTask(job: number, index: number, task: TaskSettings, input: Uint8Array): void {
     const { threads, memoryMib, gpus, seconds, avoid = [], replaces = null } = task;
     const settings = [threads, memoryMib, gpus, seconds, JSON.stringify(avoid), replaces];
-    const sql = "INSERT INTO tasks VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    const id = this.#database.run(sql, job, index, ...settings, ...columnsOf(QUEUED));
+    // Ids follow the clock, so that a restored table gives out none that a machine still holds a result for.
+    const next = "max(?, coalesce((SELECT max(id) FROM tasks), 0) + 1)";
+    const sql = `INSERT INTO tasks VALUES (${next}, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+    const id = this.#database.run(sql, Date.now() * IDS_PER_MS, job, index, ...settings, ...columnsOf(QUEUED));
     this.#database.run("INSERT INTO inputs VALUES (?, ?)", id, input);
   }
 
