@@ -9,7 +9,7 @@ import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
-import type { Usage } from "../scheduler/table.ts";
+import type { SchedulerService } from "../scheduler/service.ts";
 import { Admission } from "./admission.ts";
 import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
 import { dayOf, type Period, periodOf, startOf } from "./periods.ts";
@@ -58,7 +58,7 @@ export class Access {
   readonly now: () => number;
   deployment: OwnDeployment;
   /** Set if this validator has a scheduler, whose table holds the usage of its jobs. */
-  scheduler: { readonly isOpen: boolean; usageOf(user: string, period: Period): Usage } | undefined;
+  scheduler: Pick<SchedulerService, "host" | "isOpen" | "usageOf"> | undefined;
   /** False from the start until the ledger has reached the head: the network may have been closed meanwhile. */
   wasRead = false;
   readonly #options: AccessOptions;

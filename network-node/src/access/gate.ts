@@ -128,7 +128,8 @@ export class Gate {
     if (pathname === DIRECTORY_PATH) {
       if (!(await access.sync())) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
       const directory = await directoryOf(access, searchParams.get("market") ?? undefined);
-      return sendJson(response, 200, JSON.stringify({ ...directory, hasScheduler: access.scheduler?.isOpen }));
+      const { host, isOpen } = access.scheduler ?? {};
+      return sendJson(response, 200, JSON.stringify({ ...directory, scheduler: isOpen ? "self" : host?.url }));
     }
     if (pathname !== USAGE_PATH) return refuse(response, 404, CODES.request, "there is no such route");
     const month = searchParams.get("month");

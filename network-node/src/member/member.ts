@@ -132,7 +132,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const signer = lazyClient(folder);
   const hasScheduler = process.env.CONUN_SCHEDULER === "1";
   const scheduler = hasScheduler
-    ? new SchedulerService({ folder, access, treasury: signer.connect, logger })
+    ? new SchedulerService({ folder, access, roster, treasury: signer.connect, logger })
     : undefined;
   access.scheduler = started.use(scheduler);
   const copy = (name: string): Promise<void> => copyInPause(folder, { chain, storage, scheduler }, name);

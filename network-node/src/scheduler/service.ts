@@ -8,9 +8,12 @@ import type { Access, Standing } from "../access/access.ts";
 import { stateOf, totalOf } from "../access/ledger.ts";
 import { type Period, periodOf } from "../access/periods.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import { accountOf } from "../folder/keys.ts";
+import type { Seat } from "../folder/seat.ts";
 import { CODES } from "../gateway/calls.ts";
 import { refuse } from "../gateway/http.ts";
 import type { Logger } from "../log.ts";
+import type { Roster } from "../member/roster.ts";
 import { SchedulerAccounts } from "./accounts.ts";
 import type { Peer, Quota } from "./cluster.ts";
 import { Database, SCHEDULER_FILE } from "./database.ts";
@@ -24,6 +27,7 @@ import { TaskTable, type Usage } from "./table.ts";
 export interface SchedulerServiceOptions {
   readonly folder: MemberFolder;
   readonly access: Access;
+  readonly roster: Pick<Roster, "seats">;
   /** Signs with the validator's account. */
   readonly treasury: () => Promise<Client>;
   readonly logger: Logger;
@@ -36,6 +40,7 @@ const POSTING_FUNDS = BigInt(JOBS_AT_ONCE) * weiOfThreadMicros(3 * STATEMENT_MIC
 /** The scheduler as a part of a validator: it admits the lab's users and machines, and pays for their jobs. */
 export class SchedulerService implements AsyncDisposable {
   readonly #options: SchedulerServiceOptions;
+  readonly #account: string;
   readonly #database: Database;
   readonly #logs: SchedulerLogs;
   readonly #stopping = new AbortController();
@@ -45,16 +50,22 @@ export class SchedulerService implements AsyncDisposable {
 
   constructor(options: SchedulerServiceOptions) {
     this.#options = options;
+    this.#account = accountOf(options.folder.keys);
     this.#database = new Database(dataPath(options.folder, SCHEDULER_FILE));
     this.#logs = new SchedulerLogs(dataPath(options.folder, LOGS_FILE));
     this.#paying = this.#keepPaying();
   }
 
-  /** Whether it takes connections. Nothing checks its results, so it serves only a trusted lab. */
+  /** The validator that schedules: the first one of a trusted lab. Results do not wait for checks, so other networks have none. */
+  get host(): Seat | undefined {
+    const { access, roster } = this.#options;
+    const { closed, isTrusted, pool } = access.ledger.state;
+    return access.wasRead && closed && isTrusted && pool !== undefined ? roster.seats[0] : undefined;
+  }
+
+  /** Whether it takes connections. */
   get isOpen(): boolean {
-    const { wasRead, ledger } = this.#options.access;
-    const { closed, isTrusted, pool } = ledger.state;
-    return wasRead && closed && isTrusted && pool !== undefined;
+    return this.host?.account === this.#account;
   }
 
   /** Takes over an upgrade request. @returns False if its sender is neither a user nor one of the lab's machines. */

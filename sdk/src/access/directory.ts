@@ -45,7 +45,7 @@ export interface Directory {
   readonly formerMachines: readonly DirectoryMachine[];
   /** The ids of jobs, the keys of task streams, and the accounts of long runs, that the administrator has stopped. */
   readonly stopped?: readonly string[];
-  /** The URL of the validator that has answered, if it has a scheduler. The answer itself has only `hasScheduler`. */
+  /** The URL of the validator with the lab's scheduler. That one answers `self`, because it may be reached by another address. */
   readonly scheduler?: string | undefined;
 }
 
@@ -102,10 +102,10 @@ export async function fetchDirectory(
       hasNone ||= response.status === 404;
       refusal ??= refusalIn(response.status, (name) => response.headers.get(name));
       if (!response.ok) continue;
-      const { hasScheduler, ...directory } = JSON.parse(text) as Directory & { readonly hasScheduler?: boolean };
+      const directory = JSON.parse(text) as Directory;
       if (![directory.users, directory.machines, directory.formerMachines].every(Array.isArray)) continue;
       onAnswer?.(url);
-      return hasScheduler ? { ...directory, scheduler: url } : directory;
+      return directory.scheduler === "self" ? { ...directory, scheduler: url } : directory;
     } catch {
       signal?.throwIfAborted();
     }
