@@ -22,6 +22,8 @@ export interface CheckpointRequest extends CheckpointName, AbortOptions {
 
 /** Where other machines find the copies of one task's checkpoint. */
 export interface CheckpointStore {
+  /** Set while it is known to have no copy of the task, which saves short tasks the search. */
+  readonly isEmpty?: boolean;
   /** @returns Whether a copy was downloaded. */
   fetch(request: CheckpointRequest): Promise<boolean>;
   /** The file is uploaded when that is due. A newer copy may replace it at any time. */

@@ -53,6 +53,10 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
     return this.#hasNewer && !this.#isFailing;
   }
 
+  get isEmpty(): boolean {
+    return this.name === undefined && this.parts.hasAny() === false;
+  }
+
   async fetch(request: CheckpointRequest): Promise<boolean> {
     const { hasAny, log, job } = this.parts;
     const isExpected = this.name !== undefined || hasAny();

@@ -173,7 +173,7 @@ export class TaskCheckpoint {
 
   async #fetch(after: number, before: number): Promise<boolean> {
     const { name, secret, signal, store } = this.#parts;
-    if (store === undefined) return false;
+    if (store === undefined || store.isEmpty) return false;
     this.#isOnDisk = true;
     const request = { name: name(), secret, after, before, path: this.#draftPath, signal };
     return (await store.fetch(request)) && this.#adoptDraft();
