@@ -105,6 +105,18 @@ describe("what a scheduler's tasks may use", () => {
       expect(machines.map(({ running }) => running.size)).to.deep.equal([0, 1]);
     });
 
+    it("ends the frozen task of a paused machine once another one has it, and not before", () => {
+      const [paused, other] = [lab.addMachine(1), Object.assign(lab.addMachine(1), { isOffline: true, isSaved: true })];
+      lab.addJob("ada").submit(1, HOUR_MS).finish();
+      lab.run(1_000);
+      paused.session.setPaused(true);
+      lab.run(60_000, 1_000);
+      expect(paused.running.size).to.equal(1);
+      other.isOffline = false;
+      lab.run(20_000, 1_000);
+      expect([paused.running.size, other.running.size]).to.deep.equal([0, 1]);
+    });
+
     it("does not copy a slow task", () => {
       for (const machine of [lab.addMachine(1), lab.addMachine(1)]) machine.isSaved = true;
       lab.addJob("ada").submit(1, 5_000).submit(1, 60_000).finish();

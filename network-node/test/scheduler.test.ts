@@ -50,6 +50,7 @@ describe("a lab's scheduler", () => {
         const { session, offer } = pick(lab.machines, at);
         session.setOffer({ ...offer, threads: at % (offer.threads + 1) });
       },
+      machinePauses: (lab, at) => pick(lab.machines, at).session.setPaused(at % 3 > 0),
       tasksSave: (lab, at) => Object.assign(pick(lab.machines, at), { isSaved: at % 2 === 0 }),
       userWatches(lab, at) {
         const client = pick(lab.clients, at);
@@ -111,6 +112,7 @@ describe("a lab's scheduler", () => {
         for (const machine of lab.machines) {
           machine.alter = (outcome) => outcome;
           machine.session.setOffer(machine.offer);
+          machine.session.setPaused(false);
         }
         for (const client of lab.clients) if (client.ending === undefined) client.finish();
         const mendedAt = lab.now;

@@ -63,14 +63,14 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
       .and.contain("ZeroDivisionError");
     const job = await newestJob();
     expect(job).to.include({ tasks: 11, failed: 2 });
-    expect((await ada.run(`conun job logs ${job.id} 0`)).out).to.contain("thinking of 10");
+    expect((await ada.run(`conun job logs ${job.jobId} 0`)).out).to.contain("thinking of 10");
   });
 
   it("refuses WebAssembly whose result follows the date, before any task", async () => {
     writeFileSync(join(ada.folder, "year.js"), "console.log(new Date().getFullYear());\n");
     const before = await newestJob();
     expect(await ada.refused(`conun job map year.js ${lines("b", [1, 2])}`)).to.match(/date|clock/);
-    expect((await newestJob()).id).to.equal(before.id);
+    expect((await newestJob()).jobId).to.equal(before.jobId);
   });
 
   it("runs Python's functions in the sandbox", async () => {
@@ -84,7 +84,7 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     const script = 'read word; echo "whispered $word" >&2; echo "answered $word"; exit 10';
     const log = await ada.refused(shell(`${lines("c", ["mysterious"])} --private --name undercover`, script));
     expect(log).to.contain("private; only you and pc").and.contain("exit code 10");
-    const { id } = await newestJob();
+    const { jobId: id } = await newestJob();
     await ada.refused(`conun job get ${id} --out c-again`);
     expect(read("c-again", "0.out")).to.equal("answered mysterious\n");
     expect((await ada.run(`conun job logs ${id}`)).out).to.contain("whispered mysterious");

@@ -25,6 +25,14 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
     greet(cluster, machine, peer, message);
     return;
   }
+  if (message.type === "paused") {
+    disconnectMachine(cluster, peer);
+    for (const id of message.tasks) {
+      if (!machine.attempts.has(id) && resumable(cluster, id) === undefined)
+        cluster.send(peer, { type: "drop", task: id });
+    }
+    return;
+  }
   // An older connection can outlive the next one's greeting.
   if (machine.peer !== peer) return;
   if (message.type === "offer") {
@@ -76,14 +84,21 @@ function greet(cluster: Cluster, machine: Machine, peer: Peer, { tasks, ...offer
   }
 }
 
-/** Lets a machine that was lost go on with a task. */
-function resume(cluster: Cluster, { name }: Machine, id: number): boolean {
+/** The task of a lost machine, unless its work there is of no more use. */
+function resumable(cluster: Cluster, id: number): TaskRow | undefined {
   const task = cluster.assigned.get(id) ?? cluster.table.task(id);
   const job = task && cluster.jobs.get(task.job);
-  if (task === undefined || job === undefined || hasEnded(job.row)) return false;
+  if (task === undefined || job === undefined || hasEnded(job.row) || task.state.status === "finished")
+    return undefined;
   // The machine that has taken the task over from a checkpoint is further ahead.
-  if (task.state.machines.some((holder) => cluster.machine(holder).attempts.get(id)?.isSaved)) return false;
-  if (task.state.status === "queued" && !canAfford(job.account, task)) return false;
+  return task.state.machines.some((holder) => cluster.machine(holder).attempts.get(id)?.isSaved) ? undefined : task;
+}
+
+/** Lets a machine that was lost go on with a task. */
+function resume(cluster: Cluster, { name }: Machine, id: number): boolean {
+  const task = resumable(cluster, id);
+  if (task === undefined) return false;
+  if (task.state.status === "queued" && !canAfford(cluster.jobOf(task).account, task)) return false;
   return cluster.apply(task, { type: "resume", machine: name });
 }
 

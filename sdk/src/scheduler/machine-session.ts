@@ -90,6 +90,7 @@ export class MachineSession {
   readonly #unsent: Held[] = [];
   readonly #used = { ...NO_OFFER };
   #progressAt = 0;
+  #isPaused = false;
   #offer: Offer;
   #send: Send<MachineMessage> | undefined;
 
@@ -115,6 +116,13 @@ export class MachineSession {
     this.#send?.({ type: "offer", ...offer });
   }
 
+  /** The server gives the tasks of a paused machine to others, and still takes their results if it goes on first. */
+  setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    if (this.#send !== undefined) this.connect(this.#send);
+  }
+
   /** Stops all tasks, and returns them to the scheduler. Results stay until the server has them. */
   releaseAll(): void {
     this.#flush();
@@ -127,6 +135,10 @@ export class MachineSession {
 
   connect(send: Send<MachineMessage>): void {
     this.#send = send;
+    if (this.#isPaused) {
+      this.#reportProgress();
+      return;
+    }
     this.#jobs.clear();
     send({ type: "hello", ...this.#offer, tasks: [...this.#held.keys()] });
     this.#unsent.length = 0;
@@ -141,7 +153,8 @@ export class MachineSession {
     if (message.type === "job") this.#jobs.set(message.job, { ...message, description: payload });
     else if (message.type === "forget") this.#jobs.delete(message.job);
     else if (message.type === "drop") this.#drop(message.task);
-    else {
+    // A task of an unknown job was sent before the last `hello`, which has returned it.
+    else if (this.#jobs.has(message.job)) {
       const id = message.task;
       const task = { ...message, job: this.#jobs.get(message.job) as MachineJob, input: payload };
       const held = { id, task, receivedAt: this.#options.now() };
@@ -161,6 +174,14 @@ export class MachineSession {
     this.#startTasks();
     if (now - this.#progressAt < PROGRESS_MS) return;
     this.#progressAt = now;
+    this.#reportProgress();
+  }
+
+  #reportProgress(): void {
+    if (this.#isPaused) {
+      this.#send?.({ type: "paused", tasks: [...this.#held.keys()] });
+      return;
+    }
     for (const { id, run, result } of this.#held.values()) {
       const progress = result === undefined ? run?.progress() : undefined;
       if (progress !== undefined) this.#send?.({ type: "running", task: id, ...progress });

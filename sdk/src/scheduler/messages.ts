@@ -94,6 +94,8 @@ export type ClientMessage = z.infer<typeof clientMessageSchema>;
 export const machineMessageSchema = z.discriminatedUnion("type", [
   /** The first message of a connection, with the tasks that the machine still holds. */
   z.object({ type: z.literal("hello"), ...offerSchema.shape, tasks: z.array(count) }),
+  /** Is repeated while the machine's tasks stand still. It counts as absent until its next `hello`. */
+  z.object({ type: z.literal("paused"), tasks: z.array(count) }),
   z.object({ type: z.literal("offer"), ...offerSchema.shape }),
   /** The payload is the task's output. */
   z.object({

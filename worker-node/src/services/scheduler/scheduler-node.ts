@@ -25,7 +25,7 @@ interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gat
 }
 
 const TICK_MS = 250;
-/** A paused machine disconnects after this time, in which it returns the tasks that it has not started. */
+/** A paused machine says so after this time, in which it returns the tasks that it has not started. */
 const PAUSING_MS = 2_000;
 const MIB = 2 ** 20;
 
@@ -82,10 +82,9 @@ export class SchedulerNode implements Service {
     if (gate.hold === undefined || checkpoints.isHandingOverScheduled) this.#unpausedAt = now;
     this.#session.setOffer(this.#offer());
     this.#session.tick();
-    // The scheduler gives the tasks of an absent machine to others, and still takes its results if it returns first.
-    const isPaused = now - this.#unpausedAt > PAUSING_MS;
+    this.#session.setPaused(now - this.#unpausedAt > PAUSING_MS);
     const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
-    if (isPaused || !isMember) this.#disconnect();
+    if (!isMember) this.#disconnect();
     else if (containers.status?.state !== "testing") this.#connect();
     this.#programs.unloadIdle();
   }
