@@ -43,7 +43,9 @@ export async function checkpointsCommand(
       watched(scheduled)
         .follow({ ...context, signal }, { onResult })
         // The tasks that a cancelled job has finished keep their files.
-        .catch((error: unknown) => (hasCode(error, "NO_MATCH") ? undefined : Promise.reject(error)));
+        .catch((error: unknown) =>
+          hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH") ? undefined : Promise.reject(error),
+        );
     return await fetchCheckpoints(context, scheduled, await meantTask(context, scheduled.id, which), read, options);
   }
   await using opened = await openTask(context, reader, id, which);

@@ -46,7 +46,7 @@ export async function streamScheduled(
   const { id: jobId, names, isOwn: ours } = job;
   const { imports = [] } = await readRecord(jobId);
   const pool = names.directory?.pool?.id;
-  await tell(context, { event: "attached", jobId, imports, guarantee: trustText(names), pool, ours });
+  await tell(context, { event: "attached", jobId, imports, guarantee: trustText(names, job.isPrivate), pool, ours });
   let micros = 0;
   const onResult: Follower["onResult"] = (result) => {
     micros += result.micros;

@@ -16,7 +16,7 @@ import { shortId } from "../job-id.ts";
 import { meantTask, openTask } from "../open-task.ts";
 import type { JobRecord } from "../record/record.ts";
 import { inputIndex } from "../record/task-numbers.ts";
-import { findScheduled } from "../scheduler/find.ts";
+import { findScheduled, readerOf } from "../scheduler/find.ts";
 import { isInStream } from "../track/task-stream.ts";
 import { RunNotes } from "./run-notes.ts";
 import { printStreamLogs } from "./stream-logs.ts";
@@ -33,12 +33,9 @@ export async function logsCommand(
   const scheduled = await findScheduled(context, reader, id);
   if (scheduled !== undefined) {
     const { record, index, task } = await meantTask(context, scheduled.id, which);
+    await using own = await readerOf(context, scheduled);
     const hasLogs = await printLogs(context, index, scheduled.names, (print, signal) =>
-      printAll(
-        readScheduledLogs(scheduled.client, scheduled.validator, scheduled, { task, follow, signal }),
-        record,
-        print,
-      ),
+      printAll(readScheduledLogs(own.client, scheduled.validator, scheduled, { task, follow, signal }), record, print),
     );
     if (!hasLogs) context.out.note(whyNoLogs(scheduled.id, countScheduledTasks(scheduled)));
     return;

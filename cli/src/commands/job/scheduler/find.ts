@@ -1,8 +1,9 @@
 /** Finds the job of a lab's scheduler that a command's argument means. */
-import type { Client, JobId } from "@conun/sdk";
+import { type Client, failure, type JobId } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { type JobSummary, listScheduledJobs, type Names, readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
+import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { ambiguous, idPrefixOf, meantJob, shortId } from "../job-id.ts";
 
@@ -33,6 +34,15 @@ export async function findScheduled(context: Context, conun: Conun, text: string
   ids.push(...ofMarket);
   if (ids.length > 1) throw ambiguous(prefix, ids.toReversed());
   return { ...job, id: job.name as JobId, client: conun.client, validator, names };
+}
+
+/** A client that can read the job's results and logs. For a private job, that takes the wallet. */
+export async function readerOf(context: Context, job: FoundJob): Promise<Pick<Conun, "client"> & AsyncDisposable> {
+  const { client, isPrivate, isOwn } = job;
+  if (isPrivate && !isOwn)
+    throw failure("JOB_PRIVATE", `Job ${shortId(job.id)} is private: only ${job.user} can read it.`);
+  if (isPrivate && client.signer === undefined) return connect(context, { signer: "required" });
+  return { client, [Symbol.asyncDispose]: async () => undefined };
 }
 
 function onMarket(context: Context, conun: Conun, text: string): Promise<JobId[]> {

@@ -10,7 +10,7 @@ import { shortId } from "../job-id.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { detached, left } from "../results/collect.ts";
 import { forgetJob } from "../submit/unfinished.ts";
-import type { FoundJob } from "./find.ts";
+import { type FoundJob, readerOf } from "./find.ts";
 
 export interface Follower {
   /** The server has all tasks. */
@@ -48,15 +48,17 @@ export const failureHint = (jobId: string): string =>
 
 /** A job that the server already has. */
 export function watched(job: FoundJob): ResultSource {
-  const { id, tasks, names, isPrivate, client, validator } = job;
+  const { id, tasks, names, isPrivate, validator } = job;
   let goesOn = true;
-  const follow: ResultSource["follow"] = (context, { onStored, onResult }) => {
+  const noteEnd = (error: unknown): never => {
+    goesOn = !hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
+    throw error;
+  };
+  const follow: ResultSource["follow"] = async (context, { onStored, onResult }) => {
+    await using reader = await readerOf(context, job).catch(noteEnd);
     onStored?.();
     const options = { signal: context.signal, onWarning: warnOnce(context) };
-    return watchScheduledJob(job, { client, validator, options, onResult }).catch((error: unknown) => {
-      goesOn = !hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
-      throw error;
-    });
+    await watchScheduledJob(job, { client: reader.client, validator, options, onResult }).catch(noteEnd);
   };
   return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn };
 }
