@@ -34,6 +34,8 @@ function ownRate({ config: { con_price: text } }: Context): NetworkMoney {
 /** Whether a command signs; where it does not have to, a wallet that needs a password is left closed. */
 export interface ConnectOptions {
   readonly signer: "required" | "optional" | "none";
+  /** Whether the SDK may give jobs to a lab's scheduler, and find them there. Most commands do that themselves. */
+  readonly usesScheduler?: boolean;
 }
 
 /**
@@ -49,12 +51,16 @@ export async function connect(context: Context, options: ConnectOptions): Promis
 }
 
 /** What {@link connect} connects with, for servers that do so themselves. */
-export async function connectionOf(context: Context, { signer }: ConnectOptions): Promise<NodeConnectOptions> {
+export async function connectionOf(
+  context: Context,
+  { signer, usesScheduler }: ConnectOptions,
+): Promise<NodeConnectOptions> {
   const { config, signal } = context;
   const network = await withChosenMarket(await networkOf(context), context);
   const isInvited = network.rpc.some((url) => withInvitation(url) !== url);
   return {
     network,
+    isMarketOnly: usesScheduler !== true,
     signer: await signerOf(context, network, signer),
     storageToken: config.storage_token_file === undefined ? undefined : await readToken(config.storage_token_file),
     money: ownRate(context),

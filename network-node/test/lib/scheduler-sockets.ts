@@ -17,7 +17,7 @@ import { serveTls } from "../../src/tls/listener.ts";
 const HOST = "127.0.0.1";
 const KEY = tlsKeyOf({ account: `0x${"01".repeat(32)}` });
 const CERTIFICATE = selfSign(KEY, HOST);
-const QUOTA = { micros: 1e6 * 3_600e6, period: { from: 0, until: 2 ** 20 }, bytes: 2 ** 30 };
+export const QUOTA = { micros: 1e6 * 3_600e6, period: { from: 0, until: 2 ** 20 }, bytes: 2 ** 30 };
 
 export async function serveScheduler(database: Database, onError: (error: unknown) => void) {
   const scheduler = new SchedulerServer({ database, quotaOf: () => QUOTA, onError });

@@ -3,6 +3,7 @@
 export { fitProgram } from "../node/files/stage.ts";
 export { honours, isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
 export type { ScheduledResult } from "../node/scheduler/job-codec.ts";
+export { JobHandle } from "../node/scheduler/job-handle.ts";
 export { runTrial } from "../node/scheduler/local-trial.ts";
 export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
 export { readScheduledLogs } from "../node/scheduler/read-logs.ts";

@@ -3,6 +3,7 @@ import type { Eip1193Provider, Signer } from "ethers";
 import { type Client, LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
 import { failure } from "../errors/failure.ts";
+import { hasCode } from "../errors/has-code.ts";
 import { enableOperations } from "../outages/context.ts";
 import { isOfClosedNetwork, LAB_OUTAGE_SECONDS } from "../outages/limit.ts";
 import { asOperation } from "../outages/operation.ts";
@@ -10,15 +11,19 @@ import { holdRequest, holdRequestsOf } from "../outages/requests.ts";
 import { isOutage } from "../outages/retry.ts";
 import { pinBy } from "../pinning.ts";
 import { checkPrivateOption } from "../private/option.ts";
+import { hasMembers } from "../protocol/own-chain.ts";
+import { jobId as checkJobId, type Hex } from "../protocol/primitives.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { Job } from "../requester/job.ts";
 import { chosenRuntimes, nativeRuntimes } from "../requester/local/chosen-runtime.ts";
 import type { EstimateOptions, MapOptions } from "../requester/options.ts";
+import type { PipelineScheduler } from "../requester/pipeline/options.ts";
 import type { Estimate } from "../requester/plan/estimate.ts";
 import type { FileTask, TaskInput, TaskInputs } from "../requester/plan/inputs.ts";
 import { namesLocalFiles } from "../requester/plan/inputs.ts";
 import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
 import { warn } from "../requester/request/accept.ts";
+import { OffMarketJob } from "../requester/run/off-market-job.ts";
 import type { StreamOptions, TaskStream } from "../requester/streams/open.ts";
 import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
@@ -37,6 +42,7 @@ import { conunPaths } from "./paths.ts";
 import { paymentTurn } from "./payment-turn.ts";
 import { isQuickToPin, pinCached } from "./pin-cached.ts";
 import { useProxy } from "./proxy.ts";
+import type { LabScheduler } from "./scheduler/lab-scheduler.ts";
 import { buildProgram } from "./scripts/program.ts";
 
 /** A network by its name or definition, in place of addresses. */
@@ -45,6 +51,8 @@ export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deploym
   readonly network: string | NetworkDefinition;
   /** In place of the network's own. */
   readonly rpc?: RpcOptions["rpc"] | undefined;
+  /** @internal For a caller that deals with a lab's scheduler itself: the connection uses only the market. */
+  readonly isMarketOnly?: boolean | undefined;
 }
 
 interface Resolved extends RpcOptions {
@@ -69,6 +77,8 @@ export const fileLoader: ProgramLoader = async (place, signal) => (await buildPr
 export class Conun extends BrowserConun {
   readonly #runtime = new LocalRuntime();
   readonly #containers = new LocalContainers(this.client);
+  readonly #closed = new AbortController();
+  #isMarketOnly = false;
 
   /**
    * Connects to a network. Without `network` and `rpc`, it uses the network and the key of `conun login`.
@@ -99,6 +109,7 @@ export class Conun extends BrowserConun {
       pinBy(pinCached, isQuickToPin);
       const storages = holdRequestsOf(client, openStorages(resolved.storage, resolved.storageToken));
       const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
+      conun.#isMarketOnly = "isMarketOnly" in given && given.isMarketOnly === true;
       chosenRuntimes.set(client, resolved.runtime ?? conun.#runtime);
       nativeRuntimes.set(client, resolved.nativeRuntimes ?? [conun.#containers]);
       return conun;
@@ -147,7 +158,39 @@ export class Conun extends BrowserConun {
    * const job = await conun.map("classify.py", photos, { pool: "lab", native: true, threads: 4 });
    */
   override async map(program: Program, inputs: NodeInputs, options: WithContainer<MapOptions> = {}): Promise<Job> {
-    return super.map(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
+    const [staged, tasks] = await this.#staged(program, inputs, options);
+    const own = withoutContainerOptions(options);
+    const scheduler = await this.#scheduler();
+    if (scheduler === undefined) return super.map(staged, tasks, own);
+    const work = { program: await this.load(staged, own.signal), options: own };
+    return asOperation(own, () => scheduler.map(work, tasks, (rest) => super.map(work.program, rest, own)));
+  }
+
+  override async attach(jobId: Hex, options: Parameters<BrowserConun["attach"]>[1] = {}): Promise<Job> {
+    const find = async () => (await this.#scheduler())?.find(checkJobId(jobId), options.signal);
+    // Only a job of the market has a block. Users name their own jobs, so another user's must not hide one of the market.
+    const scheduled = options.fromBlock === undefined ? await find() : undefined;
+    if (scheduled?.attempts[0].isOwn) return scheduled;
+    return super.attach(jobId, options).catch(async (error: unknown) => {
+      const job = hasCode(error, "JOB_UNKNOWN") ? (scheduled ?? (await find())) : undefined;
+      return job ?? Promise.reject(error);
+    });
+  }
+
+  override async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
+    return job instanceof OffMarketJob ? job : super.withReposts(job, options);
+  }
+
+  /** @internal */
+  async pipelineScheduler(): Promise<PipelineScheduler | undefined> {
+    const scheduler = await this.#scheduler();
+    return scheduler && new (await import("./scheduler/scheduled-pipeline.ts")).ScheduledPipelines(this, scheduler);
+  }
+
+  /** Undefined where there can be none. */
+  async #scheduler(): Promise<LabScheduler | undefined> {
+    if (this.#isMarketOnly || !hasMembers(this.client.deployment)) return undefined;
+    return new (await import("./scheduler/lab-scheduler.ts")).LabScheduler(this.client, this.#closed.signal);
   }
 
   /**
@@ -163,7 +206,8 @@ export class Conun extends BrowserConun {
    */
   async stream(program: Program, options: WithContainer<StreamOptions> = {}): Promise<TaskStream> {
     const { openStream } = await import("../requester/streams/open.ts");
-    return openStream(this, await this.#built(program, options), withoutContainerOptions(options));
+    const [built, scheduler] = [await this.#built(program, options), await this.#scheduler()];
+    return openStream(this, built, withoutContainerOptions(options), scheduler?.stream.bind(scheduler));
   }
 
   async #staged(
@@ -199,6 +243,7 @@ export class Conun extends BrowserConun {
   }
 
   override async close(): Promise<void> {
+    this.#closed.abort(failure("DETACHED", "The connection was closed."));
     await Promise.all([this.#runtime.stop(), this.#containers.close(), super.close()]);
   }
 }

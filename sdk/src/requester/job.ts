@@ -229,7 +229,7 @@ export class Job {
     batch: bigint,
     options: Pick<GatherOptions, "signal" | "stream"> = {},
   ): Promise<readonly TaskResult[] | undefined> {
-    this.#requireTask(Number(batch) * this.spec.batchSize);
+    this.requireTask(Number(batch) * this.spec.batchSize);
     this.#data.storages();
     return (await this.#engine()).resultsOf(batch, options);
   }
@@ -248,15 +248,20 @@ export class Job {
     for (let i = 0; i < tasks && missing.length < LISTED; i++) if (results[i] === undefined) missing.push(i);
     if (missing.length === 0) return results;
     const found = results.filter((result) => result !== undefined);
-    throw await this.#unsolved(tasks - found.length, { missing, results: found }, options.signal);
+    throw await this.whyUnsolved(tasks - found.length, { missing, results: found }, options.signal);
   }
 
   /** Why so many tasks have no result although the job is over, as the error that {@link gather} throws. */
   async unsolved(missing: number, options: { signal?: AbortSignal | undefined } = {}): Promise<ConunError> {
-    return this.#unsolved(missing, {}, options.signal);
+    return this.whyUnsolved(missing, {}, options.signal);
   }
 
-  async #unsolved(count: number, details: Record<string, unknown>, signal?: AbortSignal): Promise<ConunError> {
+  /** @internal */
+  protected async whyUnsolved(
+    count: number,
+    details: Record<string, unknown>,
+    signal?: AbortSignal,
+  ): Promise<ConunError> {
     const segments = await (await this.longRun({ signal }))?.state({ signal });
     const stopped = segments && (await import("./on-demand.ts")).stoppedRun(this.id, segments, details);
     return stopped ?? unsolvedError(this.#client, await this.state({ signal }), count, details);
@@ -401,7 +406,7 @@ export class Job {
 
   /** What happened to a task, with transactions, times and costs. Throws `ARGUMENT_INVALID` beyond the job. */
   async explain(task: number, options: { signal?: AbortSignal | undefined } = {}): Promise<Explanation> {
-    this.#requireTask(task);
+    this.requireTask(task);
     const state = await this.#tracker.stateOf(batchOf(this.spec, task), options.signal);
     const { explainTask } = await import("./on-demand.ts");
     return explainTask(this.#client, state, task, options.signal);
@@ -416,7 +421,7 @@ export class Job {
    * @example for await (const entry of job.logs({ follow: true })) if (entry.kind === "line") console.log(entry.text);
    */
   async *logs(options: LogOptions = {}): AsyncGenerator<LogEntry, void, undefined> {
-    this.#requireTask(options.task ?? 0);
+    this.requireTask(options.task ?? 0);
     const { readLogs } = await import("./on-demand.ts");
     const open = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
     yield* readLogs(this, { open, keysOf: (job) => (job as Job).#data.keys(options.signal) }, options);
@@ -428,7 +433,7 @@ export class Job {
    * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if program or inputs cannot be had.
    */
   async replay(task: number, options: { signal?: AbortSignal | undefined } = {}): Promise<Replay> {
-    this.#requireTask(task);
+    this.requireTask(task);
     const { signal } = options;
     const { loadHere, replayOf, THREAD_RUNTIME } = await import("./on-demand.ts");
     const { storesFiles } = (await this.manifest({ signal })).outputs;
@@ -447,7 +452,7 @@ export class Job {
    * @example const { isEqual } = (await job.recheck(7)) ?? {};
    */
   async recheck(task: number, options: RecheckOptions = {}): Promise<Recheck | undefined> {
-    this.#requireTask(task);
+    this.requireTask(task);
     await this.#requireRecomputable(options);
     const place = await this.#tracker.published(batchOf(this.spec, task), options.signal);
     if (place === undefined) return undefined;
@@ -607,7 +612,8 @@ export class Job {
     return this.#loaded;
   }
 
-  #requireTask(task: number): void {
+  /** @internal */
+  protected requireTask(task: number): void {
     if (Number.isInteger(task) && task >= 0 && BigInt(task) < this.spec.taskCount) return;
     throw failure("ARGUMENT_INVALID", `task: ${task} is not one of ${this.spec.taskCount}, which are counted from 0.`);
   }

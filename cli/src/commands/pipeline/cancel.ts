@@ -20,7 +20,7 @@ export async function cancelCommand(
   const { signal, out } = context;
   const { inputs, findKey, load, out: folder } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
-  await using conun = await connect(context, { signer: "required" });
+  await using conun = await connect(context, { signer: "required", usesScheduler: true });
   const unseeded = await load(conun);
   const key = await findKey(conun, unseeded);
   const steps = await latestSteps({ steps: unseeded, key, out: folder });

@@ -31,7 +31,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   const { signal, out } = context;
   const { steps, names, inputs, findKey, load, out: folder } = await readPipeline(context, path, NO_UPLOAD);
   await inputs.close();
-  await using conun = await connect(context, { signer: "required" });
+  await using conun = await connect(context, { signer: "required", usesScheduler: true });
   const found: Step[] = [];
   const waiting: string[] = [];
   const unseeded = await load(conun);

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { ConunError, con, exitCode, type PipelineStage } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { pipelines, SEARCHED } from "@conun/sdk/internal/node";
+import { JobHandle } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { connect, feeCap } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -30,6 +31,7 @@ import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { addRunning, removeRunning } from "./running-jobs.ts";
 import { savedResults } from "./saved.ts";
+import { writeStep } from "./scheduled.ts";
 import { stepsForRun } from "./seed.ts";
 import { watchForStop } from "./stop-request.ts";
 
@@ -60,7 +62,7 @@ export async function runCommand(
       await checkFolder(folder, true);
       await requireOwnIndex(folder);
     }
-    await using conun = await connect(context, { signer: "required" });
+    await using conun = await connect(context, { signer: "required", usesScheduler: true });
     const words = wordsFor(context);
     if (named === undefined) {
       const rest = `each step uses what it needs, and the rest is ${words.refunded}`;
@@ -253,6 +255,8 @@ function endsOf(steps: Pipeline["steps"], out: string | undefined): { step: numb
   }));
 }
 
+type Written = Pick<Collected, "value" | "rows" | "failure"> & Partial<Pick<Collected, "windowEnd">>;
+
 interface Ending extends Checking {
   readonly out: string | undefined;
   readonly isWhole: boolean;
@@ -269,7 +273,7 @@ async function writeEnds(
   { out, isWhole, spent, check, reports }: Ending,
 ): Promise<void> {
   const ends = endsOf(steps, out);
-  const collected: (Collected & { readonly step: number })[] = [];
+  const collected: (Written & { readonly step: number })[] = [];
   for (const { step, folder: named } of ends) {
     const { job, summary } = stages.get(step) ?? {};
     if (job === undefined) continue;
@@ -279,14 +283,11 @@ async function writeEnds(
     const aside = named === undefined ? undefined : await new ResultsFolder(named).moveEarlier(job.id);
     if (aside !== undefined) context.out.note(earlierText(aside));
     const folder = named ?? folderOf(job.id);
-    collected.push({
-      step: step + 1,
-      ...(await writeResults(context, conun, job, folder, {
-        ...(check !== undefined && { check }),
-        final: true,
-        summary,
-      })),
-    });
+    const writing =
+      job instanceof JobHandle
+        ? writeStep(context, job, folder)
+        : writeResults(context, conun, job, folder, { ...(check !== undefined && { check }), final: true, summary });
+    collected.push({ step: step + 1, ...(await writing) });
   }
   if (collected.length === 0) return;
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);
@@ -295,7 +296,7 @@ async function writeEnds(
   if (!final && windowEnd !== null) context.out.note(NOT_FINAL);
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
-  const unbilled = ({ rows }: Collected) =>
+  const unbilled = ({ rows }: Written) =>
     rows.filter(([name]) => !["spent", "used", "cost", "refunded"].includes(name));
   const words = wordsFor(context);
   const bill: Row = [words.spent, `${words.amount(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];

@@ -19,14 +19,14 @@ export async function* readScheduledLogs(
   client: Client,
   validator: string,
   job: JobSummary,
-  { task, follow = false, signal }: Pick<LogOptions, "task" | "follow"> & { readonly signal: AbortSignal },
+  { task, follow = false, text = true, isBrief = false, signal }: LogOptions & { readonly signal: AbortSignal },
 ): AsyncGenerator<LogEntry, void, undefined> {
   if (job.isPrivate && !job.isOwn)
     throw failure("JOB_PRIVATE", "The job is private, so only its user can read its logs.");
   const cipher = job.isPrivate
     ? await (await import("../../private/scheduled.ts")).cipherOfOwnJob(client, job.name)
     : undefined;
-  const feed = new LogFeed(scheduledLogsOf(validator, job), { task, onlyEnds: false });
+  const feed = new LogFeed(scheduledLogsOf(validator, job), { task, onlyEnds: !text });
   const runs = new LogRuns();
   const counts = new Map<number, number>();
   const ended = new Set<number>();
@@ -56,7 +56,9 @@ export async function* readScheduledLogs(
       }
     } while (feed.hasMore);
     const lacksEnds = ended.size < (task === undefined ? state.results : 1);
-    const goesOn = hasEnded(state) ? lacksEnds && late++ < LAST_POLLS : follow && (task === undefined || lacksEnds);
+    const goesOn = hasEnded(state)
+      ? lacksEnds && !isBrief && late++ < LAST_POLLS
+      : follow && (task === undefined || lacksEnds);
     yield* runs.partials(goesOn ? performance.now() : Number.POSITIVE_INFINITY);
     if (!goesOn) return;
     await sleep(POLL_MS, signal);

@@ -82,7 +82,7 @@ export class SpotChecks implements AsyncDisposable {
     if (this.#faulty.has(machine)) return this.#decide(this.#redo(task, machine, "unchecked"));
     await this.#parts.onResult(result);
     if (this.#faulty.has(machine)) return this.#decide(this.#redo(task, machine, "corrected"));
-    const own = this.#finished.getOrInsert(machine, []);
+    const own = this.#finishedOn(machine);
     // One task without its input is enough to show that not all can be redone.
     if (task.input !== undefined || own.at(-1)?.input !== undefined || own.length === 0) own.push(task);
     const isDue = isInSample(number) && this.#drawn < Math.floor(this.#parts.count() / SAMPLE.tasks);
@@ -99,6 +99,11 @@ export class SpotChecks implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isOver = true;
     await this.#job?.[Symbol.asyncDispose]();
+  }
+
+  #finishedOn(machine: string): Finished[] {
+    if (!this.#finished.has(machine)) this.#finished.set(machine, []);
+    return this.#finished.get(machine) as Finished[];
   }
 
   #decide(work: Promise<unknown>): void {
@@ -164,7 +169,7 @@ export class SpotChecks implements AsyncDisposable {
     await this.#parts.onResult({ ...result, check });
     this.#counts.corrected++;
     if (this.#faulty.has(result.machine)) return this.#redo(task, result.machine, "corrected");
-    this.#finished.getOrInsert(result.machine, []).push(task);
+    this.#finishedOn(result.machine).push(task);
   }
 
   /** A run that fails, or that has resumed from a checkpoint, says nothing about another one. */

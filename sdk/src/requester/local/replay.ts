@@ -3,6 +3,7 @@ import type { DisputeSource } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import { partsOf } from "../../files/attachments.ts";
 import { decodeFileList, filesOf, isOutputPath } from "../../files/file-list.ts";
+import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
 import { ownWords } from "../../scripts/places.ts";
@@ -37,11 +38,19 @@ export async function replayOf(
   const material = await source.job(jobId, { signal });
   const [input] = await material.inputs.tasks(task, task + 1, { signal });
   if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${task}.`);
-  const executable = await load(material.program);
+  return replayRegion(material, await load(material.program), task, input.region, signal);
+}
+
+/** Runs one input region of a job, and disposes of the executable. */
+export async function replayRegion(
+  material: { readonly program: Uint8Array; readonly spec: Pick<JobSpec, "programId" | "limits"> },
+  executable: Executable,
+  task: number,
+  region: Uint8Array,
+  signal: AbortSignal | undefined,
+): Promise<Replay> {
   // Not `using`, which needs a symbol that some browsers lack.
-  const ended = await runTask(executable, material.spec, input.region, signal).finally(() =>
-    executable[Symbol.dispose](),
-  );
+  const ended = await runTask(executable, material.spec, region, signal).finally(() => executable[Symbol.dispose]());
   const parts = executable.traits.isDeterministic ? undefined : partsOf(ended);
   const { kind, code, output } = parts ?? ended;
   const list = decodeFileList(parts?.attachments.output ?? "", isOutputPath);

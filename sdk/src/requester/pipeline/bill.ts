@@ -3,6 +3,7 @@ import type { JobId } from "../../protocol/primitives.ts";
 import { descendantsOf } from "../children/find.ts";
 import { BILLED_ROLES } from "../children/tree.ts";
 import type { Job } from "../job.ts";
+import { OffMarketJob } from "../run/off-market-job.ts";
 import type { Requester } from "./options.ts";
 
 /** Wei of some jobs with their trials, checks, reposts and segments. It is read from the chain, so a crash loses nothing. */
@@ -21,7 +22,7 @@ export async function withChildren(
   signal: AbortSignal | undefined,
 ): Promise<Job[]> {
   const all = new Map<JobId, Job>(jobs.map((job) => [job.id, job]));
-  for (const job of jobs) {
+  for (const job of jobs.filter((one) => !(one instanceof OffMarketJob))) {
     for (const { jobId, log } of await descendantsOf(job, BILLED_ROLES, signal)) {
       if (!all.has(jobId)) all.set(jobId, await conun.attach(jobId, { fromBlock: log.blockNumber, signal }));
     }

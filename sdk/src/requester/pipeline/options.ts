@@ -10,6 +10,7 @@ import type { RunConnection, RunEvent, RunOptions, RunPolicy, RunSummary } from 
 import type { Progress } from "../track/progress.ts";
 import type { LongRun, StartLongRunOptions } from "../types/long-run.ts";
 import type { AgainOptions } from "./again.ts";
+import type { PlacedStep } from "./step.ts";
 
 /** How far a pipeline is. */
 export interface PipelineProgress {
@@ -80,9 +81,22 @@ export interface CancelledPipeline extends Pick<Cancelled, "running" | "unstoppe
   readonly jobs: readonly JobId[];
 }
 
+/** The pipelines of a lab's scheduler. Both methods take the steps as the market has them. */
+export interface PipelineScheduler {
+  /** The same steps, with the scheduler's jobs if the market has none. */
+  place(placed: readonly PlacedStep[], signal: AbortSignal | undefined): Promise<readonly PlacedStep[]>;
+  /** Undefined if the pipeline belongs to the market. */
+  run(
+    placed: readonly PlacedStep[],
+    inputs: () => TaskInputs,
+    options: PipelineOptions,
+  ): Promise<PipelineStage[] | undefined>;
+}
+
 /** What finds jobs. */
 export interface Finder extends Pick<RunConnection, "client" | "load" | "attach"> {
   find(key: string, options: { signal?: AbortSignal | undefined }): Promise<Job | undefined>;
+  pipelineScheduler?(): Promise<PipelineScheduler | undefined>;
 }
 
 /** What posts and finds jobs. */

@@ -1,6 +1,8 @@
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { OffMarketJob } from "../run/off-market-job.ts";
+import { runJob } from "../run/run-job.ts";
 import { readBill, withChildren } from "./bill.ts";
 import { runChecked } from "./checked.ts";
 import type {
@@ -31,6 +33,10 @@ export async function checkedOutputs(
   checkReads(joining.reads ?? "stdout");
   const options = { policy: { settle: false, leave: false, check: { post: true } }, signal: joining.signal };
   const check = async (job: Job): Promise<Job> => {
+    if (job instanceof OffMarketJob) {
+      await runJob(conun, job, { policy: { outputs: false }, signal: joining.signal });
+      return job;
+    }
     const [checked] =
       job instanceof StepJob
         ? [{ job, refusal: await job.refusal(joining.signal) }]
@@ -49,13 +55,23 @@ async function finishSegments(job: Job, signal: AbortSignal | undefined): Promis
   if ((await run.state({ signal })).paused !== undefined) throw await job.unsolved(1, { signal });
 }
 
+/** As `placeSteps`, and also finds the jobs of a lab's scheduler. */
+async function findSteps(
+  conun: Finder,
+  steps: readonly PipelineStep[],
+  options: Pick<PipelineOptions, "key" | "signal">,
+): Promise<readonly PlacedStep[]> {
+  const placed = await placeSteps(conun, steps, options);
+  return (await conun.pipelineScheduler?.())?.place(placed, options.signal) ?? placed;
+}
+
 /** The jobs of each step of a pipeline: its own, then those that ran tasks of it again. */
 export async function pipelineJobs(
   conun: Finder,
   steps: readonly PipelineStep[],
   options: Pick<PipelineOptions, "key" | "signal">,
 ): Promise<(readonly Job[])[]> {
-  const placed = await placeSteps(conun, steps, options);
+  const placed = await findSteps(conun, steps, options);
   return placed.map(({ job, again, retries, reposts }) =>
     job === undefined ? [] : [job, ...again, ...retries, ...reposts],
   );
@@ -67,7 +83,7 @@ export async function inspectPipeline(
   steps: readonly PipelineStep[],
   options: Pick<PipelineOptions, "key" | "signal">,
 ): Promise<(PlacedStep & { readonly spent: bigint })[]> {
-  const placed = await placeSteps(conun, steps, options);
+  const placed = await findSteps(conun, steps, options);
   const billed = async (one: PlacedStep) => ({
     ...one,
     spent: (await readBill(conun, jobsOf(one), options.signal)).spent,
@@ -82,7 +98,7 @@ export async function cancelPipeline(
   options: CancelPipelineOptions,
 ): Promise<CancelledPipeline> {
   const { now = false, signal } = options;
-  const own = (await placeSteps(conun, steps, options)).flatMap(jobsOf);
+  const own = (await findSteps(conun, steps, options)).flatMap(jobsOf);
   const all = await withChildren(conun, own, signal);
   // With `now`, a job stops its children itself.
   const cancelling = (now ? own : all).map((job) => job.cancel({ now, signal }));
@@ -116,6 +132,9 @@ export async function runPipeline(
   steps: readonly PipelineStep[],
   options: PipelineOptions,
 ): Promise<PipelineStage[]> {
-  const placed = await planPipeline(conun, steps, options);
+  const placed = await placeSteps(conun, steps, options);
+  const scheduled = await (await conun.pipelineScheduler?.())?.run(placed, inputs, options);
+  if (scheduled !== undefined) return scheduled;
+  await checkPlans(conun, placed, options);
   return new PipelineRun({ conun, storages, inputs, placed, options }).finish();
 }

@@ -9,7 +9,7 @@ import type { PipelineStage } from "./options.ts";
 import type { JoinOptions } from "./outputs.ts";
 import { Purse } from "./purse.ts";
 import { type OutputSource, outputSource } from "./source.ts";
-import { type PlacedStep, postedJobOf } from "./step.ts";
+import { type PlacedStep, postedJobOf, rivalsOf } from "./step.ts";
 import { type StepContext, StepJobs } from "./step-jobs.ts";
 
 interface Parts extends Pick<StepContext, "conun" | "storages" | "options"> {
@@ -55,14 +55,20 @@ export class PipelineRun {
     this.#parts = parts;
     const { signal } = this.#broken;
     this.#signal = options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]);
-    const rivalsOf = (place: number): number => this.#rivalsOf(place);
     const purse = new Purse(options.budget);
     const isRead = (place: number): boolean => this.#readersOf({ place }).length > 0;
     const isMoneyNeeded = (place: number): Promise<boolean> => {
       this.#endWork(place);
       return Promise.race([this.#allWorkDone.promise.then(() => false), purse.shortage.then(() => true)]);
     };
-    const context = { ...parts, purse, signal: this.#signal, rivalsOf, isRead, isMoneyNeeded };
+    const context = {
+      ...parts,
+      purse,
+      signal: this.#signal,
+      rivalsOf: this.#rivalsOf.bind(this),
+      isRead,
+      isMoneyNeeded,
+    };
     this.#working = new Set(placed.keys());
     this.#steps = placed.map((one, place) => ({ ...one, place, jobs: new StepJobs(context, one, place) }));
   }
@@ -154,9 +160,7 @@ export class PipelineRun {
   }
 
   #rivalsOf(place: number): number {
-    const waiting = new Set([place]);
-    for (const step of this.#steps) if (step.sources.some((source) => waiting.has(source))) waiting.add(step.place);
-    return this.#steps.filter((step) => !waiting.has(step.place) && !step.jobs.isPosted).length;
+    return rivalsOf(this.#steps, place).filter((rival) => !this.#steps[rival]?.jobs.isPosted).length;
   }
 
   #stagesBefore({ sources }: Step): Promise<Stage[]> {

@@ -4,6 +4,7 @@ import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { OffMarketJob } from "../run/off-market-job.ts";
 import { checkGroup, type JoinOptions, joinOutputs, nothingLeft } from "./outputs.ts";
 import { StepJob } from "./step-job.ts";
 import { StoredOutputs } from "./stored.ts";
@@ -33,7 +34,7 @@ export async function outputSource(
   checkGroup(group);
   // Storage joins what accepted results printed, unencrypted and with derived seeds.
   const isPlain = reads === "stdout" && joining.seed !== "index" && !joining.private;
-  const isStored = jobs.every((job) => !(job instanceof StepJob || isPrivate(job.spec)));
+  const isStored = jobs.every((job) => !(job instanceof StepJob || job instanceof OffMarketJob || isPrivate(job.spec)));
   const stored = isPlain && isStored ? await StoredOutputs.find(jobs, storages, group, signal) : undefined;
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);

@@ -71,6 +71,13 @@ export function settingsOf(
   return { ...settings, prepaid, checkpoints, confidence: pipeline.check?.confidence ?? settings.confidence };
 }
 
+/** The places of the steps that do not wait for this one. */
+export function rivalsOf(steps: readonly Pick<PlacedStep, "sources">[], place: number): number[] {
+  const waiting = new Set([place]);
+  for (const [at, { sources }] of steps.entries()) if (sources.some((source) => waiting.has(source))) waiting.add(at);
+  return [...steps.keys()].filter((at) => !waiting.has(at));
+}
+
 export function sourcesOf({ from }: PipelineStep, place: number): readonly number[] {
   const sources = from ?? (place === 0 ? [] : [place - 1]);
   const wrong = sources.find((source) => !Number.isInteger(source) || source < 0 || source >= place);

@@ -86,7 +86,7 @@ function insisted({ checkpoints }: MapOptions): MapOptions["checkpoints"] {
   return { ...checkpoints, seconds: SEGMENT_SECONDS.usual };
 }
 
-function inStep(place: number, error: unknown): unknown {
+export function inStep(place: number, error: unknown): unknown {
   if (!(error instanceof ConunError)) return error;
   const { code, hint, exitCode, cause, details } = error;
   return new ConunError({ code, message: `Step ${place + 1}: ${error.message}`, hint, exitCode, cause, details });

@@ -5,6 +5,7 @@ import type { Hex } from "../../protocol/primitives.ts";
 import { totalSize } from "../../sizes.ts";
 import type { PublishedTask } from "../../storage/publish/regions.ts";
 import { deriveSeed } from "../../storage/publish/seeds.ts";
+import { requireSeed } from "./job-seed.ts";
 
 /** Bytes that are read when their task's turn comes: a browser's `File`, a `Blob`, or something like them. */
 export type LazyBytes = Pick<Blob, "size" | "arrayBuffer">;
@@ -130,9 +131,7 @@ export async function peekInputs(
   program: string,
   seed: bigint | number | "index",
 ): Promise<PeekedInputs> {
-  const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
-  if (seed !== "index" && (!isWhole || seed < 0))
-    throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
+  requireSeed(seed);
   let [seen, bytes] = [0, 0];
   let largest: SizedTask | undefined;
   let spread: SizedTask[] = [];

@@ -2,6 +2,7 @@
 
 import { toHex } from "@conun/vm";
 import { keccak } from "@conun/vm/internal";
+import { failure } from "../../errors/failure.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
 
@@ -27,6 +28,12 @@ export function chooseSeed(
 ): JobSeed {
   const { seed, key, measured } = options;
   return seed ?? (key === undefined ? (measured?.seed ?? drawSeed()) : seedOfKey(requester, key));
+}
+
+export function requireSeed(seed: JobSeed): void {
+  const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
+  if (seed !== "index" && (!isWhole || seed < 0))
+    throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
 }
 
 export const isSameSeed = (a: JobSeed | undefined, b: JobSeed | undefined): boolean => String(a) === String(b);

@@ -60,7 +60,10 @@ export function withStoredFiles<Result extends Pick<TaskResult, "stored">>(
 }
 
 /** A result with its stored files in `output`, as a small one has them. One that is too large for that counts as failed. */
-export async function loadOutput(result: TaskResult, signal: AbortSignal | undefined): Promise<TaskResult> {
+export async function loadOutput<Result extends Omit<TaskResult, "batch" | "root" | "final">>(
+  result: Result,
+  signal: AbortSignal | undefined,
+): Promise<Result> {
   const { stored, ...rest } = result;
   if (stored === undefined) return result;
   if (stored.size > MAX_LOADED_BYTES) {
@@ -70,10 +73,10 @@ export async function loadOutput(result: TaskResult, signal: AbortSignal | undef
     return { ...result, kind: "trapped", code, trap: trapName(code), reason };
   }
   try {
-    return withOutput(rest, await readOutput(stored, signal));
+    return withOutput(rest as Result, await readOutput(stored, signal));
   } catch (error) {
     if (!isLost(error)) throw error;
-    return undelivered(result);
+    return undelivered(result) as Result;
   }
 }
 

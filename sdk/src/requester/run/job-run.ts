@@ -40,6 +40,8 @@ export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "repostDep
   /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
   readonly children: CheckingJobs<JobState>;
+  /** A job of a lab's scheduler has no states. It has cost this many wei, on the machines with these names. */
+  readonly offMarket?: { readonly cost: bigint; readonly machines: ReadonlySet<string> };
 }
 
 const STATES_AT_ONCE = 8;

@@ -9,6 +9,7 @@ import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { loggedWarnings } from "./logged.ts";
+import { OffMarketJob } from "./off-market-job.ts";
 import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";
 
@@ -88,7 +89,9 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
     // Only the last part is awaited to its end at first, so that no result waits for another job's challenge window.
     const own = isLast || until !== "final" ? policy : { ...policy, until: "checked" as const };
     const settings = { ...options, policy: own, emit, dishonest, failed: () => count(FAILED) };
-    outcomes.set(job.id, await resuming(() => new JobRun(conun, job, settings).run()));
+    const follow = (): Promise<JobOutcome> =>
+      job instanceof OffMarketJob ? job.run(settings) : new JobRun(conun, job, settings).run();
+    outcomes.set(job.id, await resuming(follow));
   };
 
   await addPart(original, retry === undefined ? repost : NO_NEW_REPOSTS);

@@ -21,6 +21,7 @@ export async function summarise(
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
   const bought = outcomes.flatMap(({ children }) => [...children.checks, ...children.trials]);
+  const offMarket = outcomes.flatMap((outcome) => outcome.offMarket ?? []);
   const bills = outcomes.flatMap(({ settled, children }) => (settled ? withChecks(settled, children) : []));
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
@@ -31,11 +32,12 @@ export async function summarise(
   const depths = outcomes.flatMap(({ checks, repostDepths }) => [checks?.depth, ...repostDepths.values()]);
   const known = depths.filter((depth) => depth !== undefined);
   const depth = total(({ checks }) => checks?.results) === 0 || known.length === 0 ? undefined : weakestOf(known);
+  const costs = await Promise.all([...states, ...bought].map((state) => costOf(client, state, signal)));
   return {
     assurance: segments.total > 0 ? assuranceOfSegments(segments) : assuranceOf(depth),
     audits: countAudits(states),
     verdicts: outcomes.flatMap(({ verdicts }) => verdicts),
-    workers: new Set(states.flatMap(revealers)).size,
+    workers: new Set([...states.flatMap(revealers), ...offMarket.flatMap(({ machines }) => [...machines])]).size,
     localSeconds: timedSteps === 0 ? undefined : steps * secondsPerStep,
     checked: {
       recomputed: total(({ checks }) => checks?.recomputed),
@@ -49,7 +51,7 @@ export async function summarise(
       outcomes.flatMap(({ wrong }) => wrong),
       [...states, ...bought],
     ),
-    cost: sum(await Promise.all([...states, ...bought].map((state) => costOf(client, state, signal)))),
+    cost: sum([...costs, ...offMarket.map(({ cost }) => cost)]),
     settled:
       bills[0] === undefined || bills.length < outcomes.length
         ? undefined

@@ -1,4 +1,4 @@
-import { inputRegion, parseInputRegion } from "@conun/vm";
+import { inputRegion, parseInputRegion, type TaskInput as Task } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
@@ -6,13 +6,20 @@ import type { Conun } from "../conun.ts";
 import type { MapOptions } from "../options.ts";
 import { requireNoSecretInput } from "../plan/input-secrets.ts";
 import { namesLocalFiles, type TaskInput, toTask } from "../plan/inputs.ts";
-import type { Program } from "../plan/program.ts";
+import type { LoadedProgram, Program } from "../plan/program.ts";
 import { warn } from "../request/accept.ts";
 import { runJob } from "../run/run-job.ts";
 import type { RunEvent } from "../run/types.ts";
 import { StreamEngine } from "./engine.ts";
 import { linkFor } from "./lab.ts";
-import type { StreamParts, StreamResult, StreamSummary } from "./types.ts";
+import type {
+  ScheduledStart,
+  StreamListeners,
+  StreamParts,
+  StreamResult,
+  StreamRunner,
+  StreamSummary,
+} from "./types.ts";
 
 /** As for `map`. The budget is for the whole stream, and the signal cancels it. */
 export type StreamOptions = Omit<MapOptions, "key" | "checkpoint" | "measured" | "retryOf"> & {
@@ -29,8 +36,19 @@ export interface TaskStream extends AsyncDisposable {
   close(): Promise<StreamSummary>;
 }
 
+/** Undefined if the stream belongs to the market. */
+type Schedule = (
+  work: { readonly program: LoadedProgram; readonly options: MapOptions },
+  listeners: StreamListeners,
+) => Promise<ScheduledStart | undefined>;
+
 /** See `Conun.stream`. */
-export async function openStream(conun: Conun, source: Program, given: StreamOptions): Promise<TaskStream> {
+export async function openStream(
+  conun: Conun,
+  source: Program,
+  given: StreamOptions,
+  schedule?: Schedule,
+): Promise<TaskStream> {
   const { onReplaced, ...options } = given;
   checkPrivateOption(options);
   for (const name of ["key", "checkpoint", "measured", "retryOf"] as const) {
@@ -38,7 +56,6 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     throw failure("ARGUMENT_INVALID", `\`${name}\` belongs to one job, and a stream has many.`);
   }
   const program = await conun.load(source, options.signal);
-  const stream = await linkFor(conun.client, program, options);
   const promised = new Map<number, PromiseWithResolvers<StreamResult>>();
   const take = (index: number): PromiseWithResolvers<StreamResult> | undefined => {
     const found = promised.get(index);
@@ -46,11 +63,7 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     return found;
   };
 
-  const engine = new StreamEngine({
-    conun,
-    program,
-    options: { ...options, stream },
-    follow: following(conun, options),
+  const listeners: StreamListeners = {
     onResult: (result) => {
       const waiting = take(result.index);
       if (waiting !== undefined) return waiting.resolve(result);
@@ -58,7 +71,20 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
       onReplaced?.(result);
     },
     onFailed: (index, error) => take(index)?.reject(error),
-  });
+  };
+  const scheduled = await schedule?.({ program, options }, listeners);
+  const onMarket = async (): Promise<StreamEngine> => {
+    const own = {
+      ...options,
+      seed: scheduled?.seed ?? options.seed,
+      stream: await linkFor(conun.client, program, options),
+    };
+    return new StreamEngine({ conun, program, options: own, follow: following(conun, options), ...listeners });
+  };
+  const opened = scheduled ?? (await onMarket());
+  let starting: Promise<StreamRunner> | undefined;
+  const engineFor = async (first?: Task): Promise<StreamRunner> =>
+    opened instanceof StreamEngine ? opened : ((first && (await opened.start(first))) ?? onMarket());
   const submit: TaskStream["submit"] = async (input, { signal } = {}) => {
     signal?.throwIfAborted();
     const task = namesLocalFiles(input) ? undefined : toTask(input, program.name);
@@ -68,7 +94,11 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     requireNoSecretInput(input, options, () => "The input");
     // This copy also refuses a malformed task here, where it fails alone.
     const copy = parseInputRegion(inputRegion(task));
-    const index = engine.add(task.seed === undefined ? { stdin: copy.stdin, args: copy.args } : copy);
+    const own = task.seed === undefined ? { stdin: copy.stdin, args: copy.args } : copy;
+    starting ??= engineFor(own);
+    const engine = await starting;
+    signal?.throwIfAborted();
+    const index = engine.add(own);
     const result = Promise.withResolvers<StreamResult>();
     promised.set(index, result);
     const withdraw = (): void => {
@@ -78,11 +108,13 @@ export async function openStream(conun: Conun, source: Program, given: StreamOpt
     signal?.addEventListener("abort", withdraw);
     return result.promise.finally(() => signal?.removeEventListener("abort", withdraw));
   };
-  const close: TaskStream["close"] = () => {
+  const close: TaskStream["close"] = async () => {
+    starting ??= engineFor();
+    const engine = await starting;
     engine.end();
     return engine.done;
   };
-  return { seed: engine.seed, submit, close, [Symbol.asyncDispose]: async () => void (await close()) };
+  return { seed: opened.seed, submit, close, [Symbol.asyncDispose]: async () => void (await close()) };
 }
 
 function following(conun: Conun, options: MapOptions): StreamParts["follow"] {

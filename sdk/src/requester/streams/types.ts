@@ -1,5 +1,6 @@
 import type { TaskInput } from "@conun/vm";
 import type { JobId } from "../../protocol/primitives.ts";
+import type { JobSeed } from "../../storage/publish/seeds.ts";
 import type { Conun } from "../conun.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
@@ -48,8 +49,30 @@ export interface Following {
   readonly signal: AbortSignal;
 }
 
+export interface StreamListeners {
+  /** A task comes again if its result changes. */
+  readonly onResult: (result: StreamResult) => void | Promise<void>;
+  readonly onFailed: (index: number, error: unknown) => void;
+}
+
+/** What runs the tasks of a stream: the market, or a lab's scheduler. */
+export interface StreamRunner {
+  readonly done: Promise<StreamSummary>;
+  /** @returns The task's index. */
+  add(input: TaskInput): number;
+  withdraw(index: number): void;
+  end(): void;
+}
+
+/** A stream that a lab's scheduler may run. */
+export interface ScheduledStart {
+  readonly seed: JobSeed;
+  /** Undefined if the first task shows that the stream belongs to the market. */
+  start(first: TaskInput): Promise<StreamRunner | undefined>;
+}
+
 /** What a front end gives to a stream. */
-export interface StreamParts {
+export interface StreamParts extends StreamListeners {
   readonly conun: Conun;
   readonly program: LoadedProgram;
   /** Of all jobs. The budget is for all of them together, and the signal cancels the stream. */
@@ -59,7 +82,4 @@ export interface StreamParts {
   /** Runs a job until its results are checked. */
   readonly follow: (job: Job, following: Following) => Promise<RunSummary>;
   readonly onPosted?: (job: Job) => void;
-  /** A task comes again if its result changes. */
-  readonly onResult: (result: StreamResult) => void | Promise<void>;
-  readonly onFailed: (index: number, error: unknown) => void;
 }

@@ -38,7 +38,7 @@ export class StallTimeouts {
   }
 
   /** The error to throw if a stage stood still for too long. */
-  check(progress: Progress, state: JobState, now: number): ConunError | undefined {
+  check(progress: Progress, state: Pick<JobState, "jobId"> | JobState, now: number): ConunError | undefined {
     const { waiting, claimed, committed, revealed, settled, refunded } = progress;
     const seen = {
       match: `${waiting}`,
@@ -57,7 +57,8 @@ export class StallTimeouts {
     if (now - this.#started >= (total ?? Infinity)) return fail("TIMED_OUT", `The job was not done after ${total} s.`);
     if (progress.done) return undefined;
     if (waiting > 0 && late("match")) {
-      return fail("NO_MATCH", `${waiting} tasks wait, and nobody claimed any for ${match} s${rejections(state)}.`);
+      const why = "batches" in state ? rejections(state) : "";
+      return fail("NO_MATCH", `${waiting} tasks wait, and nobody claimed any for ${match} s${why}.`);
     }
     if (claimed > 0 && committed === 0 && late("execute")) {
       return fail("EXECUTE_TIMED_OUT", `${claimed} claimed tasks had no result after ${execute} s.`);

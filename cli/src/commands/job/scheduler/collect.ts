@@ -27,7 +27,7 @@ export async function writeScheduled(
   job: ResultSource,
   out: string,
   options: Receiving,
-): Promise<Pick<Collected, "value" | "text" | "failure">> {
+): Promise<Pick<Collected, "value" | "text" | "rows" | "failure">> {
   const { id, tasks } = job;
   const trust = trustText(job.names, job.isPrivate);
   const explain = (error: unknown): unknown => (job.goesOn() ? left(error, job, false) : error);
@@ -86,7 +86,7 @@ export async function writeScheduled(
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
   const unsolved = delivered.unsolved > 0 ? (cause as Error | undefined) : undefined;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));
-  return { value, text, failure: unsolved ?? delivered.missing ?? failed };
+  return { value, text, rows, failure: unsolved ?? delivered.missing ?? failed };
 }
 
 /** As `collect`. */

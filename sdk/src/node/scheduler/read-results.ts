@@ -1,0 +1,45 @@
+import { hasCode } from "../../errors/has-code.ts";
+import type { MapOptions } from "../../requester/options.ts";
+import type { JobSummary } from "../../scheduler/job-list.ts";
+import type { ScheduledResult } from "./job-codec.ts";
+import { ResultFeed } from "./result-feed.ts";
+import type { ResultReceiverParts } from "./result-receiver.ts";
+import { watchScheduledJob } from "./watch-job.ts";
+
+interface Reading extends Omit<ResultReceiverParts, "onResult" | "options">, Pick<MapOptions, "onWarning"> {
+  readonly signal: AbortSignal;
+  /** The connection that has submitted the last attempt. */
+  readonly feed?: ResultFeed | undefined;
+  /** Whether the last attempt gets a successor too. */
+  readonly isContinued?: boolean;
+}
+
+/**
+ * The results of a job as they arrive. The tasks that a cancellation has left without one are omitted.
+ *
+ * @param attempts The job, and those that continue it after a cancellation. Each has the tasks that lack a result so far.
+ */
+export async function* readResults(attempts: readonly JobSummary[], reading: Reading): AsyncGenerator<ScheduledResult> {
+  const { signal, onWarning, feed, isContinued = false } = reading;
+  const watch = (job: JobSummary): ResultFeed =>
+    new ResultFeed((onResult, left) =>
+      watchScheduledJob(job, { ...reading, options: { signal: left, onWarning }, onResult }),
+    );
+  const done = new Set<number>();
+  for (const job of attempts) {
+    const isLast = job === attempts.at(-1);
+    const tasks: number[] = [];
+    for (let index = 0; done.size > 0 && tasks.length < job.tasks; index++) if (!done.has(index)) tasks.push(index);
+    try {
+      for await (const result of (isLast && feed?.isUnread ? feed : watch(job)).read(signal)) {
+        const index = tasks[result.index] ?? result.index;
+        if (!isLast) done.add(index);
+        yield { ...result, index };
+      }
+    } catch (error) {
+      signal.throwIfAborted();
+      const isMadeUp = (isContinued || !isLast) && hasCode(error, "BUDGET_TOO_SMALL");
+      if (!isMadeUp && !hasCode(error, "NO_MATCH")) throw error;
+    }
+  }
+}
