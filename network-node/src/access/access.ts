@@ -9,7 +9,7 @@ import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
-import type { SchedulerService } from "../scheduler/service.ts";
+import type { Usage } from "../scheduler/table.ts";
 import { Admission } from "./admission.ts";
 import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
 import { dayOf, type Period, periodOf, startOf } from "./periods.ts";
@@ -48,6 +48,13 @@ const PEER_GRACE_BLOCKS = 10;
 const MAX_PROOFS = 1_000;
 const EXCHANGE_MS = 3_000;
 
+/** What the directory and the usage report need of the lab's scheduler. */
+interface Scheduling {
+  readonly host: { readonly url: string } | undefined;
+  readonly isOpen: boolean;
+  usageOf(user: string, period: Period): Usage;
+}
+
 /** Who may use this validator, and what each user has used. */
 export class Access {
   readonly ledger: Ledger;
@@ -58,7 +65,7 @@ export class Access {
   readonly now: () => number;
   deployment: OwnDeployment;
   /** Set if this validator has a scheduler, whose table holds the usage of its jobs. */
-  scheduler: Pick<SchedulerService, "host" | "isOpen" | "usageOf"> | undefined;
+  scheduler: Scheduling | undefined;
   /** False from the start until the ledger has reached the head: the network may have been closed meanwhile. */
   wasRead = false;
   readonly #options: AccessOptions;
