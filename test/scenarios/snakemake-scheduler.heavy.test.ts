@@ -122,7 +122,7 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     const run = await snakemake(FAILING, "--keep-going");
     expect(await run.ended).to.equal(1);
     expect(run.log, run.log)
-      .to.match(/\(broken\) failed: .*on standard error.*exit code 3/s)
+      .to.match(/\(broken\) failed: .*on standard error.*exit code 3.*conun job logs 0x\w+ \d/s)
       .and.match(/\(huge\) failed: No worker .* less than .* of memory/)
       .and.match(/\(long\) failed: No machine accepts the task .*pc1.*max_task_hours/)
       .and.match(/\(costly\) failed: A task may use 100 thread-hours/);

@@ -54,7 +54,8 @@ class Request:
                 return UNNAMED_SECRET
             case "TASKS_FAILED":
                 ending = re.sub(r"^Task 0", "The task", failure["message"])
-                advice = f"Its whole log: conun job logs {self.job_id}" if self.task is None else ""
+                task = "" if self.task is None else f" {self.task}"
+                advice = f"Its whole log: conun job logs {self.job_id}{task}"
                 return as_text(f"{self.log}\n{ending}\n{advice}".strip())
         return with_hint(failure)
 

@@ -88,7 +88,9 @@ export class MixedJob implements AsyncDisposable {
     this.#waiting.set(number, ending);
     const forget = (): boolean => this.#waiting.delete(number);
     ending.promise.then(forget, forget);
-    return { jobId: job.id, number, result: ending.promise };
+    // Logs have the scheduler's index. A task without one has been refused, and its result rejects.
+    const index = (await job.indexOf(number)) ?? (await ending.promise).index;
+    return { jobId: job.id, number: index, result: ending.promise };
   }
 
   /** Ends the job, and cancels it if a task is unfinished. */

@@ -179,6 +179,12 @@ export class ScheduledJob {
     return number;
   }
 
+  /** The scheduler's index of the task that was added last. Undefined if it was refused. */
+  async indexOf(number: number): Promise<number | undefined> {
+    await this.#sending;
+    return this.#indexes.get(number);
+  }
+
   /** Takes the next number without adding a task. */
   skip(): number {
     return this.#count++;
