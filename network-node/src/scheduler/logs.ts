@@ -2,6 +2,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { LOG_LIMITS, LogBook, openExclusiveDatabase } from "@conun/sdk/internal/database";
 import { LOG_MESSAGE, logUploadSchema, SCHEDULER_LOGS_PATH } from "@conun/sdk/internal/pools";
+import { jobNameSchema } from "@conun/sdk/internal/scheduler";
 import { z } from "zod";
 import type { Standing } from "../access/access.ts";
 import { readBody, refuseStorage, sendJson } from "../gateway/http.ts";
@@ -12,7 +13,7 @@ import { refusalFor } from "./database.ts";
 export const LOGS_FILE = "scheduler-logs.db";
 
 /** Names the job's user and the job. */
-const ROUTE = new RegExp(`^${SCHEDULER_LOGS_PATH}([^/]+)/v0/logs/([\\w-]{1,80})$`);
+const ROUTE = new RegExp(`^${SCHEDULER_LOGS_PATH}([^/]+)/v0/logs/([^/]+)$`);
 const HINT = "Ask the job's user, or the lab's administrator.";
 const whole = z.coerce.number().int().nonnegative();
 const querySchema = z.object({ after: whole, task: whole.optional(), only: z.literal("ends").optional() });
@@ -44,7 +45,7 @@ export class SchedulerLogs implements Disposable {
       refuseStorage(response, status, { code, message, hint: HINT });
     const [, owner, job] = ROUTE.exec(place.pathname) ?? [];
     const { user, machine } = standing;
-    if (owner === undefined) return refuse(404, "STORAGE_NOT_FOUND", "There is no such route.");
+    if (!jobNameSchema.safeParse(job).success) return refuse(404, "STORAGE_NOT_FOUND", "There is no such route.");
     const key = `${owner} ${job}`;
     if (request.method === "POST") {
       if (machine === undefined) return refuse(403, "STORAGE_DENIED", "Only the lab's machines can write logs.");
