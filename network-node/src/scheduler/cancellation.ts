@@ -1,6 +1,7 @@
 // The two ways to end a job early. Its results so far stay.
 import { hasEnded } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
+import { keepDroppedInputs } from "./kept-outputs.ts";
 
 /** Stops a job's running tasks, and drops the others. */
 export function cancel(cluster: Cluster, job: Job): void {
@@ -10,8 +11,7 @@ export function cancel(cluster: Cluster, job: Job): void {
     for (const machine of task.state.machines) cluster.apply(task, { type: "release", machine });
   }
   cluster.findNext(job);
-  cluster.table.deleteInputs(job.row.id);
-  cluster.addBytes(job, "inputBytes", -job.row.inputBytes);
+  keepDroppedInputs(cluster, job);
 }
 
 /** Starts no further task of a job, and lets the running ones finish. */

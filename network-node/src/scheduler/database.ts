@@ -25,6 +25,8 @@ const MIGRATIONS = [
     status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL, starts INTEGER NOT NULL);
   CREATE INDEX unfinished_tasks ON tasks (job, status, "index") WHERE status != 'finished';
   CREATE TABLE inputs (task INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
+  CREATE TABLE failed_inputs (
+    job INTEGER NOT NULL, "index" INTEGER NOT NULL, task INTEGER NOT NULL, bytes BLOB NOT NULL, UNIQUE (job, "index"));
   CREATE TABLE results (
     job INTEGER NOT NULL, position INTEGER NOT NULL, "index" INTEGER NOT NULL, code INTEGER NOT NULL,
     micros INTEGER NOT NULL, machine TEXT NOT NULL, input_hash BLOB NOT NULL, output_hash BLOB NOT NULL,

@@ -1,6 +1,8 @@
 // An output stays until its user has fetched it. After that it can be fetched again, while time and the quota allow.
+// The inputs that a retry needs are kept on the same terms.
 import { KEPT_SECONDS } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
+import type { TaskRow } from "./table.ts";
 
 /** One sweep frees the outputs of at most this many jobs for each reason, so that its transaction stays short. */
 const JOBS_AT_ONCE = 50;
@@ -10,9 +12,26 @@ export function noteFetched(cluster: Cluster, job: Job, count: number): void {
   if (count <= row.fetched) return;
   const bytes = cluster.table.outputBytes(row.id, row.fetched, count);
   cluster.addBytes(job, "outputBytes", -bytes);
-  cluster.addBytes(job, "keptBytes", bytes);
+  keep(cluster, job, bytes);
   row.fetched = count;
-  row.fetchedAt = cluster.now;
+}
+
+/** Call it before the task's result is stored. */
+export function keepFailedInput(cluster: Cluster, task: TaskRow): void {
+  keep(cluster, cluster.jobOf(task), cluster.table.keptInputs.addFailed(task.id));
+}
+
+/** Call it when a job has been cancelled. */
+export function keepDroppedInputs(cluster: Cluster, job: Job): void {
+  const { inputBytes } = job.row;
+  cluster.addBytes(job, "inputBytes", -inputBytes);
+  keep(cluster, job, inputBytes);
+}
+
+/** Deletes the outputs of a job that has ended, also the unfetched ones, and its kept inputs. */
+export function freeJob(cluster: Cluster, job: Job): void {
+  noteFetched(cluster, job, job.row.results);
+  free(cluster, job);
 }
 
 /** Deletes the fetched outputs that have expired, and the oldest ones of users who are over their quota. */
@@ -29,9 +48,15 @@ export function freeOutputs(cluster: Cluster): void {
   }
 }
 
+function keep(cluster: Cluster, job: Job, bytes: number): void {
+  cluster.addBytes(job, "keptBytes", bytes);
+  job.row.fetchedAt = cluster.now;
+}
+
 /** Spares the outputs that a connected client has yet to get. */
 function free(cluster: Cluster, job: Job): void {
   const { row, watchers } = job;
   row.freed = Math.min(row.fetched, ...watchers.values().map(({ confirmed }) => confirmed));
-  cluster.addBytes(job, "keptBytes", -cluster.table.deleteOutputs(row.id, row.freed));
+  const { table } = cluster;
+  cluster.addBytes(job, "keptBytes", -table.deleteOutputs(row.id, row.freed) - table.keptInputs.delete(row.id));
 }

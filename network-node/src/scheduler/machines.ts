@@ -2,6 +2,7 @@
 import { billedThreadsOf, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { enforceBudget, withinBudget } from "./budget.ts";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
+import { keepFailedInput } from "./kept-outputs.ts";
 import { replaceResult } from "./replacement.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
@@ -110,6 +111,7 @@ function finish(
   output: Uint8Array,
 ): void {
   cluster.apply(task, { type: "finish", machine: name });
+  if (result.isFailure) keepFailedInput(cluster, task);
   const job = cluster.jobOf(task);
   const used = Math.min(result.micros * billedThreadsOf(task), limitMicrosOf(task));
   const stored = { code: result.code, micros: withinBudget(job, used), machine: name };

@@ -1,72 +1,89 @@
-// The scheduler's HTTP routes, which list jobs and end them early. They show no program, input or result.
+// The scheduler's HTTP routes that list jobs, end them early and free their results. They show no program, input or result.
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { hasEnded, type JobQuery, type JobSummary, jobNameSchema } from "@conun/sdk/internal/scheduler";
+import {
+  hasEnded,
+  type JobSummary,
+  jobNameSchema,
+  KEPT_SECONDS,
+  MAX_LISTED_JOBS,
+  NAMES_AT_ONCE,
+  SCHEDULER_INPUTS_PATH,
+  SCHEDULER_JOBS_PATH,
+  SCHEDULER_TASK_PATH,
+} from "@conun/sdk/internal/scheduler";
 import { z } from "zod";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, sendJson } from "../gateway/http.ts";
-import type { Peer } from "./cluster.ts";
-import type { SchedulerServer } from "./server.ts";
-import type { JobRow, TaskTable } from "./table.ts";
+import { type Answer, INVALID, mayManage, NO_JOB, type Query } from "./answers.ts";
+import type { JobRow } from "./table.ts";
+import { listKeptInputs, reportTask } from "./task-queries.ts";
 
-const MAX_LISTED = 10_000;
-
-const jobQuerySchema: z.ZodType<JobQuery> = z.strictObject({
-  of: z.enum(["user", "all", "queue"]).optional(),
+const namesSchema = z
+  .string()
+  .transform((names) => names.split(","))
+  .pipe(z.array(jobNameSchema).max(NAMES_AT_ONCE));
+const jobQuerySchema = z.strictObject({
+  of: z.enum(["user", "all", "queue", "stored"]).optional(),
   user: z.string().optional(),
   prefix: jobNameSchema.optional(),
+  names: namesSchema.optional(),
   limit: z.coerce.number().int().min(1),
 });
-const stopQuerySchema = z.strictObject({ user: z.string(), name: jobNameSchema, stop: z.enum(["now", "queued"]) });
+const orderSchema = z.strictObject({
+  user: z.string(),
+  names: namesSchema,
+  action: z.enum(["cancel", "close", "free"]),
+});
 
-export interface Query {
-  readonly place: URL;
-  /** Undefined for a machine or a validator, which can list jobs but has none. */
-  readonly caller: Peer | undefined;
-  readonly table: TaskTable;
-  readonly server: Pick<SchedulerServer, "blockageOf" | "stop">;
-}
-
-type Answer =
-  { readonly jobs: JobRow[] } | { readonly status: number; readonly code: number; readonly message: string };
-
-const INVALID: Answer = { status: 400, code: CODES.params, message: "the query is invalid" };
+const ROUTES: ReadonlyMap<string, (query: Query) => Answer> = new Map([
+  [`GET ${SCHEDULER_JOBS_PATH}`, list],
+  [`POST ${SCHEDULER_JOBS_PATH}`, change],
+  [`GET ${SCHEDULER_TASK_PATH}`, reportTask],
+  [`GET ${SCHEDULER_INPUTS_PATH}`, listKeptInputs],
+]);
 
 export function answerQuery(request: IncomingMessage, response: ServerResponse, query: Query): void {
-  const answer = request.method === "POST" ? stop(query) : list(query);
+  const route = ROUTES.get(`${request.method} ${query.place.pathname}`);
+  const answer = route?.(query) ?? { status: 404, code: CODES.request, message: "there is no such route" };
   response.setHeader("cache-control", "no-store");
-  if ("jobs" in answer) sendJson(response, 200, JSON.stringify(answer.jobs.map((row) => summaryOf(row, query))));
+  if ("body" in answer) sendJson(response, 200, JSON.stringify(answer.body));
   else refuse(response, answer.status, answer.code, answer.message);
 }
 
-function list({ place, caller, table }: Query): Answer {
-  const { data } = jobQuerySchema.safeParse(Object.fromEntries(place.searchParams));
-  if (data === undefined) return INVALID;
-  const own = caller?.name ?? "";
-  const { of, prefix, user = own } = data;
-  const limit = Math.min(data.limit, MAX_LISTED);
-  if (prefix !== undefined) return { jobs: table.jobsNamed(prefix, own, limit) };
-  if (of === "queue")
-    return {
-      jobs: table
-        .liveJobs()
-        .filter(({ checks }) => checks === null)
-        .slice(-limit),
-    };
-  return { jobs: table.newestJobs(of === "all" ? undefined : user, limit) };
+function list(query: Query): Answer {
+  const { data } = jobQuerySchema.safeParse(Object.fromEntries(query.place.searchParams));
+  return data === undefined ? INVALID : { body: listed(query, data).map((row) => summaryOf(row, query)) };
 }
 
-function stop({ place, caller, table, server }: Query): Answer {
-  const { data } = stopQuerySchema.safeParse(Object.fromEntries(place.searchParams));
+function listed({ caller, table }: Query, asked: z.infer<typeof jobQuerySchema>): JobRow[] {
+  const own = caller?.name ?? "";
+  const { of, prefix, names, user = own } = asked;
+  const limit = Math.min(asked.limit, MAX_LISTED_JOBS);
+  if (prefix !== undefined) return table.jobsNamed(prefix, own, limit);
+  if (names !== undefined) return names.flatMap((name) => table.job(user, name) ?? []);
+  if (of === "queue") return table.liveJobs().filter(({ checks }) => checks === null).slice(-limit);
+  if (of === "stored") return table.largestJobs(own, limit);
+  return table.newestJobs(of === "all" ? undefined : user, limit);
+}
+
+function change(query: Query): Answer {
+  const { place, caller, table, server } = query;
+  const { data } = orderSchema.safeParse(Object.fromEntries(place.searchParams));
   if (data === undefined) return INVALID;
-  const { user, name } = data;
-  if (user !== caller?.name && !caller?.isAdministrator) {
-    return { status: 403, code: CODES.rejected, message: "only its user and the administrator can cancel a job" };
+  const { user, names, action } = data;
+  if (!mayManage(caller, user)) {
+    const message = `only its user and the administrator can ${action === "free" ? "free" : "cancel"} a job`;
+    return { status: 403, code: CODES.rejected, message };
   }
-  const job = table.job(user, name);
-  if (job === undefined) return { status: 404, code: CODES.params, message: "there is no such job" };
-  const isSaved = server.stop({ job, now: data.stop === "now" });
+  const read = (): JobRow[] => names.flatMap((name) => table.job(user, name) ?? []);
+  const jobs = read();
+  if (jobs.length < names.length) return NO_JOB;
+  if (action === "free" && !jobs.every(hasEnded)) {
+    return { status: 409, code: CODES.rejected, message: "only a job that has ended can be freed" };
+  }
+  const isSaved = server.carryOut({ jobs, action });
   if (!isSaved) return { status: 503, code: CODES.down, message: "the table cannot be saved" };
-  return { jobs: [table.job(user, name) as JobRow] };
+  return { body: read().map((row) => summaryOf(row, query)) };
 }
 
 function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
@@ -90,6 +107,13 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
     },
     ...{ tasks, results, failed, micros, machines, obstacle },
     // A machine's reason may quote the job's program.
-    detail: isOwn || caller?.isAdministrator ? detail : undefined,
+    ...(mayManage(caller, user) && { detail, stored: storedOf(row) }),
   };
+}
+
+function storedOf(row: JobRow): NonNullable<JobSummary["stored"]> {
+  const unfetched = row.results - row.fetched;
+  const expires = row.keptBytes > 0 && unfetched === 0;
+  const until = expires ? Math.floor(row.fetchedAt / 1000) + KEPT_SECONDS : undefined;
+  return { bytes: row.inputBytes + row.outputBytes + row.keptBytes, unfetched, until };
 }

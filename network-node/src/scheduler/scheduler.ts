@@ -3,22 +3,25 @@ import { cancel, close } from "./cancellation.ts";
 import { Clients } from "./clients.ts";
 import { Cluster, type Outgoing, type Peer, type Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
-import { freeOutputs } from "./kept-outputs.ts";
+import { freeJob, freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
 import { type Blockage, balanceCopies, blockageOf, dispatch } from "./placement.ts";
 import { type JobRow, TaskTable } from "./table.ts";
 
-/** A request to end a job early, from somebody who may. With `now`, its running tasks stop too. */
-export interface Stop {
-  readonly job: Pick<JobRow, "id">;
-  readonly now: boolean;
+const ACTIONS = { cancel, close, free: freeJob };
+
+/** A request to end jobs early or to free their results, from somebody who may. */
+export interface Order {
+  /** As the table has them now. */
+  readonly jobs: readonly JobRow[];
+  readonly action: keyof typeof ACTIONS;
 }
 
-/** A message that is valid for its peer's role, the end of a connection, or a stop. */
+/** A message that is valid for its peer's role, the end of a connection, or an order. */
 export type Incoming =
   | { readonly peer: Peer; readonly message: ClientMessage | MachineMessage; readonly payload: Uint8Array }
   | { readonly peer: Peer; readonly message: "closed" }
-  | Stop;
+  | Order;
 
 /** How often the scheduler looks for what has changed with time alone. */
 export const SWEEP_MS = 1_000;
@@ -50,7 +53,7 @@ export class Scheduler {
     this.#database.transaction(() => {
       for (const arrival of arrivals) {
         if ("peer" in arrival) this.#receive(arrival);
-        else this.#stop(arrival);
+        else for (const row of arrival.jobs) ACTIONS[arrival.action](cluster, cluster.load(row));
       }
       dispatch(cluster);
       if (now - this.#sweptAt >= SWEEP_MS) this.#sweep();
@@ -69,12 +72,7 @@ export class Scheduler {
     return job && blockageOf(this.#cluster, job);
   }
 
-  #stop({ job: { id }, now }: Stop): void {
-    const job = this.#cluster.jobs.get(id);
-    if (job !== undefined) (now ? cancel : close)(this.#cluster, job);
-  }
-
-  #receive(arrival: Exclude<Incoming, Stop>): void {
+  #receive(arrival: Exclude<Incoming, Order>): void {
     const { peer } = arrival;
     if (arrival.message === "closed") {
       if (peer.role === "client") this.#clients.disconnect(peer);

@@ -6,7 +6,7 @@ import { type WebSocket, WebSocketServer } from "ws";
 import type { Outgoing, Peer, Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
 import type { Blockage } from "./placement.ts";
-import { type Incoming, Scheduler, type Stop, SWEEP_MS } from "./scheduler.ts";
+import { type Incoming, type Order, Scheduler, SWEEP_MS } from "./scheduler.ts";
 
 export interface SchedulerServerOptions {
   readonly database: Database;
@@ -55,9 +55,9 @@ export class SchedulerServer implements Disposable {
     });
   }
 
-  /** @returns Whether the stop is on disk. */
-  stop(stop: Stop): boolean {
-    this.#arrivals.push(stop);
+  /** @returns Whether its effect is on disk. */
+  carryOut(order: Order): boolean {
+    this.#arrivals.push(order);
     this.#process();
     return this.#scheduler !== undefined;
   }

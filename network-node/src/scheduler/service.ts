@@ -3,7 +3,7 @@ import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, describeError } from "@conun/sdk";
 import { threadMicrosOf, weiOfThreadMicros } from "@conun/sdk/internal";
-import { SCHEDULER_JOBS_PATH } from "@conun/sdk/internal/scheduler";
+import { SCHEDULER_LOGS_PATH } from "@conun/sdk/internal/pools";
 import type { Access, Standing } from "../access/access.ts";
 import { stateOf, totalOf } from "../access/ledger.ts";
 import { type Period, periodOf } from "../access/periods.ts";
@@ -81,11 +81,11 @@ export class SchedulerService implements AsyncDisposable {
     return true;
   }
 
-  /** Answers a request for logs, for the list of jobs, or to end one. */
+  /** Answers a request about jobs, tasks or logs. */
   async answer(request: IncomingMessage, response: ServerResponse, asked: LogRequest): Promise<void> {
     const { place, standing } = asked;
     if (!this.isOpen || this.#stopping.signal.aborted) refuse(response, 503, CODES.down, "the scheduler is closed");
-    else if (place.pathname !== SCHEDULER_JOBS_PATH) await this.#logs.answer(request, response, asked);
+    else if (place.pathname.startsWith(SCHEDULER_LOGS_PATH)) await this.#logs.answer(request, response, asked);
     else {
       const peer = peerOf(standing);
       const caller = peer?.role === "client" ? peer : undefined;

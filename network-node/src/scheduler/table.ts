@@ -1,6 +1,7 @@
 import type { JobSettings, JobStatus, Offer, Resources, TaskResult, TaskSettings } from "@conun/sdk/internal/scheduler";
 import { dayOf, type Period } from "../access/periods.ts";
 import type { Database } from "./database.ts";
+import { KeptInputs } from "./kept-inputs.ts";
 import type { ResultLeaf } from "./result-tree.ts";
 import { QUEUED, type TaskState } from "./transition.ts";
 
@@ -21,7 +22,7 @@ export interface JobRow {
   tasks: number;
   results: number;
   failed: number;
-  /** How many results its user has fetched, and when that number last grew. */
+  /** How many results its user has fetched, and when `keptBytes` last grew. */
   fetched: number;
   fetchedAt: number;
   /** How many of those outputs have been deleted. */
@@ -30,7 +31,7 @@ export interface JobRow {
   micros: number;
   /** Of the tree of its results. */
   peaks: Uint8Array;
-  /** Of the unfinished tasks' inputs, of the unfetched outputs, and of the fetched ones that are still kept. */
+  /** Of the unfinished tasks' inputs, of the unfetched outputs, and of the fetched outputs and the inputs that are kept. */
   inputBytes: number;
   outputBytes: number;
   keptBytes: number;
@@ -85,10 +86,12 @@ const taskOf = ({ avoid, status, machines, lost, starts, ...task }: StoredTask):
 
 /** The queries for jobs, tasks and results. The caller makes the transaction. */
 export class TaskTable {
+  readonly keptInputs: KeptInputs;
   readonly #database: Database;
 
   constructor(database: Database) {
     this.#database = database;
+    this.keptInputs = new KeptInputs(database);
   }
 
   addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
@@ -114,6 +117,12 @@ export class TaskTable {
   newestJobs(user: string | undefined, limit: number): JobRow[] {
     if (user === undefined) return this.#database.all(`${JOBS} WHERE checks IS NULL ORDER BY id DESC LIMIT ?`, limit);
     return this.#database.all(`${JOBS} WHERE user = ? AND checks IS NULL ORDER BY id DESC LIMIT ?`, user, limit);
+  }
+
+  /** The jobs of a user that take most of the storage quota. */
+  largestJobs(user: string, limit: number): JobRow[] {
+    const bytes = "input_bytes + output_bytes + kept_bytes";
+    return this.#database.all(`${JOBS} WHERE user = ? AND ${bytes} > 0 ORDER BY ${bytes} DESC LIMIT ?`, user, limit);
   }
 
   /** Jobs whose names begin with a prefix. Those of this user come first. */
@@ -196,10 +205,6 @@ export class TaskTable {
     return (this.#database.get("DELETE FROM inputs WHERE task = ? RETURNING bytes", task) as Bytes).bytes;
   }
 
-  deleteInputs(job: number): void {
-    this.#database.run(`DELETE FROM inputs WHERE task IN (SELECT id ${UNFINISHED})`, job);
-  }
-
   addResult(job: number, position: number, leaf: ResultLeaf, output: Uint8Array): void {
     const { index, code, micros, machine, inputHash, outputHash } = leaf;
     const sql = "INSERT INTO results VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
@@ -226,7 +231,14 @@ export class TaskTable {
     return this.#database.all(sql, job, from, until);
   }
 
-  /** The size of those results' outputs. */
+  /** It searches all of the job's results. The bytes are null if the output has been deleted. */
+  resultOf(job: number, index: number): (TaskResult & { readonly bytes: Uint8Array | null }) | undefined {
+    const sql = `SELECT position, "index", code, micros, machine, bytes FROM results LEFT JOIN outputs USING (job, position)
+      WHERE job = ? AND "index" = ?`;
+    return this.#database.get(sql, job, index);
+  }
+
+  /** The size of the outputs from one position up to, but not including, another. */
   outputBytes(job: number, from: number, until: number): number {
     const sql = "SELECT total(length(bytes)) AS size FROM outputs WHERE job = ? AND position >= ? AND position < ?";
     return (this.#database.get(sql, job, from, until) as { size: number }).size;

@@ -2,6 +2,7 @@
 import { JobSession, MachineSession } from "@conun/sdk/internal/scheduler";
 import { Database } from "../../src/scheduler/database.ts";
 import { Scheduler } from "../../src/scheduler/scheduler.ts";
+import { TaskTable } from "../../src/scheduler/table.ts";
 
 export const HOUR_MICROS = 3_600e6;
 const NOTHING = new Uint8Array(0);
@@ -165,8 +166,11 @@ export class SimulatedLab {
   }
 
   /** As the HTTP route does. */
-  stop({ name }, now) {
-    this.#stops.push({ job: this.database.get("SELECT id FROM jobs WHERE name = ?", name), now });
+  stop({ identity, name }, now) {
+    this.#stops.push(() => {
+      const job = new TaskTable(this.database).job(identity.name, name);
+      return { jobs: job === undefined ? [] : [job], action: now ? "cancel" : "close" };
+    });
   }
 
   /** Ends a connection, and loses the messages on their way. The server may not notice until later. */
@@ -208,14 +212,21 @@ export class SimulatedLab {
     }
     this.deliver();
     for (const { peer, up } of this.#links.values()) arrivals.push(...up.splice(0).map((sent) => ({ peer, ...sent })));
-    arrivals.push(...this.#stops.splice(0));
+    arrivals.push(...this.#stops.splice(0).map((read) => read()));
+    this.process(arrivals);
+  }
+
+  /** One commit. @returns Whether it is on disk. */
+  process(arrivals) {
     try {
       const byPeer = new Map(this.#links.values().map((link) => [link.peer, link]));
       for (const sent of this.scheduler.process(arrivals, this.now)) byPeer.get(sent.peer)?.down.push(sent);
+      return true;
     } catch (error) {
       if (!/disk is full/.test(error.message)) throw error;
       this.failedCommits++;
       this.restart();
+      return false;
     }
   }
 

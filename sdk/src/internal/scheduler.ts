@@ -8,9 +8,10 @@ export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";
 export {
   hasEnded,
-  type JobQuery,
   type JobStatus,
   type JobSummary,
+  MAX_LISTED_JOBS,
+  NAMES_AT_ONCE,
   SCHEDULER_JOBS_PATH,
 } from "../scheduler/job-list.ts";
 export { JobSession } from "../scheduler/job-session.ts";
@@ -46,4 +47,12 @@ export {
 export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads, storageUrlOf } from "../scheduler/payloads.ts";
 export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
 export { type ReceivedInput, splitInput } from "../scheduler/task-input.ts";
+export {
+  type RetryPage,
+  readRetryPage,
+  readTaskReport,
+  SCHEDULER_INPUTS_PATH,
+  SCHEDULER_TASK_PATH,
+  type TaskReport,
+} from "../scheduler/task-list.ts";
 export { ownWords } from "../scripts/places.ts";

@@ -1,12 +1,11 @@
-// How a lab's users list the scheduler's jobs, and end them early.
-import { fetchWithCredentials } from "../credentials.ts";
-import { failure } from "../errors/failure.ts";
-import { refusalIn } from "../rpc/refusals.ts";
+// How a lab's users list the scheduler's jobs, end them early, and free their results.
+import { askScheduler } from "./ask.ts";
 import type { Obstacle } from "./messages.ts";
 
 export const SCHEDULER_JOBS_PATH = "/scheduler/jobs";
-
-const TIMEOUT_MS = 10_000;
+export const MAX_LISTED_JOBS = 10_000;
+/** The most jobs that one request names. */
+export const NAMES_AT_ONCE = 100;
 
 /**
  * An open job takes tasks. A complete one has all its tasks, and a finished one all their results. A closing one starts no
@@ -38,24 +37,53 @@ export interface JobSummary {
   readonly machines: readonly { readonly name: string; readonly tasks: number }[];
   readonly obstacle?: Obstacle | undefined;
   readonly detail?: string | undefined;
+  /** What the server holds of it. Only its user and the administrator are told. */
+  readonly stored?: {
+    readonly bytes: number;
+    /** The number of results that stay until they are fetched or freed. */
+    readonly unfetched: number;
+    /** Unix seconds at which the rest expires. Undefined while there are unfetched results. */
+    readonly until: number | undefined;
+  };
 }
 
 export interface JobQuery {
-  /** The newest jobs of a user (by default the caller) or of all, or the jobs that have not ended. */
-  readonly of?: "user" | "all" | "queue" | undefined;
+  /** The newest jobs of a user (by default the caller) or of all, those that have not ended, or the caller's largest. */
+  readonly of?: "user" | "all" | "queue" | "stored" | undefined;
   readonly user?: string | undefined;
   /** Asks instead for the jobs whose names begin like this. The caller's come first. */
   readonly prefix?: string | undefined;
   readonly limit: number;
 }
 
-/** @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`. */
+/** Throws as {@link askScheduler}. */
 export function listScheduledJobs(
   validator: string,
   query: JobQuery,
   signal: AbortSignal | undefined,
 ): Promise<JobSummary[]> {
-  return ask(validator, "GET", { ...query }, signal);
+  return askScheduler(validator, { path: SCHEDULER_JOBS_PATH }, { ...query }, signal);
+}
+
+/** The caller's jobs that have one of these names. Throws as {@link askScheduler}. */
+export function ownScheduledJobs(
+  validator: string,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<JobSummary[]> {
+  return inGroups(names, (some) =>
+    askScheduler(validator, { path: SCHEDULER_JOBS_PATH }, { names: some.join(), limit: some.length }, signal),
+  );
+}
+
+/** Deletes the results and kept inputs of a user's jobs, which must have ended. Throws as {@link askScheduler}. */
+export function freeScheduledJobs(
+  validator: string,
+  user: string,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<JobSummary[]> {
+  return inGroups(names, (some) => order(validator, user, some, "free", signal));
 }
 
 /** Drops a job's waiting tasks, and with `now` also stops the running ones. Throws as {@link listScheduledJobs}. */
@@ -64,7 +92,7 @@ export async function stopScheduledJob(
   { user, name }: Pick<JobSummary, "user" | "name">,
   { now, signal }: { readonly now: boolean; readonly signal: AbortSignal },
 ): Promise<JobSummary> {
-  const [job] = await ask(validator, "POST", { user, name, stop: now ? "now" : "queued" }, signal);
+  const [job] = await order(validator, user, [name], now ? "cancel" : "close", signal);
   return job as JobSummary;
 }
 
@@ -80,25 +108,23 @@ export function countScheduledTasks({
   return { total: tasks, done: results, running, waiting };
 }
 
-async function ask(
+function order(
   validator: string,
-  method: string,
-  fields: Readonly<Record<string, string | number | undefined>>,
-  signal: AbortSignal | undefined,
+  user: string,
+  names: readonly string[],
+  action: "cancel" | "close" | "free",
+  signal: AbortSignal,
 ): Promise<JobSummary[]> {
-  const query = new URLSearchParams();
-  for (const [name, value] of Object.entries(fields)) if (value !== undefined) query.set(name, String(value));
-  const unreachable = (cause: unknown): never => {
-    signal?.throwIfAborted();
-    throw failure("NETWORK_UNREACHABLE", `The scheduler at ${validator} does not answer.`, { cause });
-  };
-  const limited = AbortSignal.any([AbortSignal.timeout(TIMEOUT_MS), ...(signal ? [signal] : [])]);
-  const url = `${validator}${SCHEDULER_JOBS_PATH}?${query}`;
-  const response = await fetchWithCredentials(url, { method, signal: limited }).catch(unreachable);
-  const body = await response.json().catch(unreachable);
-  if (response.ok) return body as JobSummary[];
-  const reason = String(Object(body).error?.message);
-  if (response.status >= 429) return unreachable(reason);
-  const refusal = refusalIn(response.status, (name) => response.headers.get(name));
-  throw refusal ?? failure("ARGUMENT_INVALID", `The scheduler refuses the request: ${reason}.`);
+  const fields = { user, names: names.join(), action };
+  return askScheduler(validator, { method: "POST", path: SCHEDULER_JOBS_PATH }, fields, signal);
+}
+
+async function inGroups(
+  names: readonly string[],
+  ask: (names: readonly string[]) => Promise<JobSummary[]>,
+): Promise<JobSummary[]> {
+  const jobs: JobSummary[] = [];
+  for (let at = 0; at < names.length; at += NAMES_AT_ONCE)
+    jobs.push(...(await ask(names.slice(at, at + NAMES_AT_ONCE))));
+  return jobs;
 }

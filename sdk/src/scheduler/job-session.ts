@@ -164,7 +164,7 @@ export class JobSession {
     const missed = this.#missed + message.results - this.#fetched;
     if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
     if (missed === 0) return { isCancelled: message.isCancelled };
-    const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched earlier.`;
+    const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched or freed earlier.`;
     return { refusal, code: "JOB_UNKNOWN" };
   }
 
