@@ -76,7 +76,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     }
     expect(textAt("again", "first.txt")).to.equal("slept 0\n");
     expect(await bob.refused(`conun job get ${jobId} --out stolen`)).to.contain("Only its user and the administrator");
-    expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("The lab's scheduler runs job");
+    expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("cannot be funded");
   });
 
   it("leaves no plain text of a job's program, files or large values in the lab's storage", async () => {

@@ -111,8 +111,9 @@ function finish(
   output: Uint8Array,
 ): void {
   cluster.apply(task, { type: "finish", machine: name });
-  if (result.isFailure) keepFailedInput(cluster, task);
   const job = cluster.jobOf(task);
+  // The server cannot tell which tasks of a private job have failed.
+  if (result.isFailure || job.row.isPrivate) keepFailedInput(cluster, task);
   const used = Math.min(result.micros * billedThreadsOf(task), limitMicrosOf(task));
   const stored = { code: result.code, micros: withinBudget(job, used), machine: name };
   cluster.addResult(task, stored, output);

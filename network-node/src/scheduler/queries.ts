@@ -61,7 +61,11 @@ function listed({ caller, table }: Query, asked: z.infer<typeof jobQuerySchema>)
   const limit = Math.min(asked.limit, MAX_LISTED_JOBS);
   if (prefix !== undefined) return table.jobsNamed(prefix, own, limit);
   if (names !== undefined) return names.flatMap((name) => table.job(user, name) ?? []);
-  if (of === "queue") return table.liveJobs().filter(({ checks }) => checks === null).slice(-limit);
+  if (of === "queue")
+    return table
+      .liveJobs()
+      .filter(({ checks }) => checks === null)
+      .slice(-limit);
   if (of === "stored") return table.largestJobs(own, limit);
   return table.newestJobs(of === "all" ? undefined : user, limit);
 }

@@ -58,6 +58,6 @@ function pageOf(table: TaskTable, { id }: JobRow, from: number): RetryPage {
   return { description: base64(table.description(id)), tasks };
 }
 
-function resourcesOf({ id: _id, job: _job, index: _index, state: _state, ...resources }: TaskRow): Resources {
-  return resources;
+function resourcesOf({ threads, memoryMib, gpus, seconds }: TaskRow): Resources {
+  return { threads, memoryMib, gpus, seconds };
 }

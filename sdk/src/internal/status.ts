@@ -13,13 +13,16 @@ export { isAllRevealed, progressWithLeases } from "../requester/track/progress.t
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
 export {
   countScheduledTasks,
+  freeScheduledJobs,
   hasEnded,
   type JobSummary,
   listScheduledJobs,
+  MAX_LISTED_JOBS,
+  ownScheduledJobs,
   stopScheduledJob,
 } from "../scheduler/job-list.ts";
 export { describeObstacle } from "../scheduler/obstacles.ts";
-export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
+export { readScheduledLogs } from "../scheduler/read-logs.ts";
 export { shortLine, someNames } from "../short-text.ts";
 export { Families } from "../status/families.ts";
 export type { ReportedRun } from "../status/followed-jobs.ts";

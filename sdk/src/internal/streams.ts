@@ -2,11 +2,11 @@
 
 export { fitProgram } from "../node/files/stage.ts";
 export { honours, isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
-export type { ScheduledResult } from "../node/scheduler/job-codec.ts";
+export { JobCodec, type ScheduledResult } from "../node/scheduler/job-codec.ts";
 export { JobHandle } from "../node/scheduler/job-handle.ts";
+export { KeptTasks } from "../node/scheduler/kept-tasks.ts";
 export { runTrial } from "../node/scheduler/local-trial.ts";
 export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
-export { readScheduledLogs } from "../node/scheduler/read-logs.ts";
 export { newJobId, requireFittingMachine, ScheduledJob } from "../node/scheduler/scheduled-job.ts";
 export { type CheckTally, NO_CHECKS, SAMPLE } from "../node/scheduler/spot-checks.ts";
 export { type TaskTerms, termsOf } from "../node/scheduler/task-terms.ts";

@@ -22,7 +22,7 @@ export const cipherOfOwnJob = async (client: Client, job: string): Promise<TaskC
 export const encryptOwnProgram = async (client: Client, bytes: Uint8Array): ReturnType<typeof encryptProgram> =>
   encryptProgram(await accountKeyOf(client), bytes);
 
-/** An age file that gives the lab's machines a job's key and its description. Throws as `PrivatePosting.begin`. */
+/** An age file that gives the lab's machines, and its user for a retry, a job's key and its description. Throws as `PrivatePosting.begin`. */
 export async function createJobEnvelope(
   client: Client,
   job: string,
@@ -31,11 +31,11 @@ export async function createJobEnvelope(
 ): Promise<Uint8Array> {
   const [pool] = await Promise.all([networkPoolOf(client, signal), stableAccountKeyOf(client)]);
   const readers = await getJobReaders(client, pool?.id ?? 0, signal);
-  const publicKeys = new Set(readers.map(({ publicKey }) => publicKey));
+  const publicKeys = new Set([...readers, await accountKeyOf(client)].map(({ publicKey }) => publicKey));
   return encryptTo([...publicKeys], concat([toBytes(await keyOf(client, job)), description]));
 }
 
-/** @param client Signs as a machine's operator. @throws ConunError `JOB_PRIVATE` */
+/** @param client Signs as a machine's operator, or as the job's user. @throws ConunError `JOB_PRIVATE` */
 export async function openJobEnvelope(
   client: Client,
   envelope: Uint8Array,

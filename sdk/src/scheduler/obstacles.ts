@@ -6,7 +6,7 @@ export const MAX_DETAIL = 600;
 
 const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   quota: "its next task's time limit is more than is left of its user's quota",
-  storage: "unfetched results fill its user's storage quota; `conun job get` fetches them",
+  storage: "unfetched results fill its user's storage quota; `conun job storage` lists and frees them",
   machine: "no machine can run its next task now",
 };
 

@@ -34,6 +34,8 @@ const HEADS = {
     secret: hex(64).optional(),
     outputBytes: size,
     storesFiles: z.boolean(),
+    /** Of a retry: the earlier jobs whose checkpoints its tasks go on from. */
+    continues: z.array(z.string()).readonly().optional(),
     /** Set for WebAssembly, whose program is in storage, encrypted with its `secret`. */
     sandbox: z
       .object({

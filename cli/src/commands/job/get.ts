@@ -3,7 +3,7 @@ import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { streamJob, streamScheduled } from "./get-stream.ts";
-import { attachJob, shortId } from "./job-id.ts";
+import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
 import { privateReader } from "./private-reader.ts";
@@ -15,7 +15,7 @@ import { ResultsFolder } from "./results/folder.ts";
 import { checkFolder } from "./results/results.ts";
 import { refreshReused } from "./reuse/earlier-jobs.ts";
 import { collectScheduled } from "./scheduler/collect.ts";
-import { type FoundJob, findScheduled } from "./scheduler/find.ts";
+import { type FoundJob, findScheduled, requireAllTasks } from "./scheduler/find.ts";
 import { watched } from "./scheduler/source.ts";
 import { signerFor } from "./settle/get-signer.ts";
 
@@ -53,10 +53,7 @@ export async function getCommand(context: Context, id: string, options: GetOptio
 async function getScheduled(context: Context, conun: Conun, job: FoundJob, options: GetOptions): Promise<void> {
   if (isChecking(options)) throw cliError("USAGE", "The results of this job cannot be checked afterwards.");
   if (options.stream === true) return await streamScheduled(context, job, options);
-  if (job.status === "open") {
-    const hint = "Repeat this command when it has all its tasks, or cancel it first.";
-    throw cliError("USAGE", `Job ${shortId(job.id)} is still getting tasks from the program that began it.`, { hint });
-  }
+  requireAllTasks(job);
   const out = await prepareFolder(context, job.id, options);
   const earlier = await refreshReused(context, conun, out, { ...options, settle: false }, job.id);
   await collectScheduled(context, watched(job), out, { ...options, revealed: false, earlier });

@@ -44,7 +44,7 @@ async function refuseScheduled({ signal }: Context, { client }: Conun, text: str
   const [job] = await listScheduledJobs(validator, { prefix: idPrefixOf(text), limit: 1 }, signal);
   if (job === undefined) return;
   throw cliError("USAGE", `The lab's scheduler runs job ${shortId(job.name)}, and this command does not apply to it.`, {
-    hint: `\`${COMMAND} job describe\` shows its state. To compute its failed tasks again, repeat its command with the same --out.`,
+    hint: `\`${COMMAND} job describe\` shows its state.`,
   });
 }
 

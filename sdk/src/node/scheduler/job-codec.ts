@@ -70,8 +70,10 @@ export class JobCodec {
     const { secret } = this.uploads;
     const head = { type: "job", requester: signing(client).address, secret, outputBytes, storesFiles } as const;
     const payloads = await this.#open();
-    if (!traits.isDeterministic)
-      return payloads.encode(head, await this.uploads.storeImage(work.program, signal), signal);
+    if (!traits.isDeterministic) {
+      const program = await this.uploads.storeImage(work.program, signal);
+      return payloads.encode({ ...head, continues: work.continues }, program, signal);
+    }
     const sandbox = { ...(await this.#store(bytes)), pages: memoryBytes / WASM_PAGE_BYTES, steps };
     return payloads.encode({ ...head, sandbox }, NOTHING, signal);
   }

@@ -36,7 +36,7 @@ import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
 import { type CheckTally, NO_CHECKS, SpotChecks } from "./spot-checks.ts";
 import { budgetOf, termsOf, type Work } from "./task-terms.ts";
 
-export interface ScheduledJobParts extends ResultReceiverParts {
+export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "continues"> {
   readonly program: LoadedProgram;
   /** The signal cancels the job, or detaches this client from it. */
   readonly options: MapOptions;

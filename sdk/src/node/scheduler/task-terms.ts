@@ -13,6 +13,8 @@ import { billedThreadsOf, type Resources } from "../../scheduler/messages.ts";
 export interface Work {
   readonly program: LoadedProgram;
   readonly options: MapOptions;
+  /** Of a retry: the earlier jobs whose checkpoints its tasks go on from. */
+  readonly continues?: readonly string[] | undefined;
 }
 
 export interface TaskTerms {

@@ -30,6 +30,8 @@ interface ScheduledPlace {
   readonly task: number;
   /** Whether storage may have a copy of it. */
   readonly isRepeated: boolean;
+  /** The jobs that a retry continues. */
+  readonly earlier: readonly string[];
 }
 
 interface Place extends Pick<StoredCheckpointParts, "continues" | "hasAny" | "task"> {
@@ -71,13 +73,17 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
 
   /** Runs a scheduled task with a place in storage for its checkpoints. @param onOpen Gets that place first. */
   async runScheduled(
-    { isRepeated, ...place }: ScheduledPlace,
+    { isRepeated, earlier, ...place }: ScheduledPlace,
     { run }: Executable,
     execution: Execution,
     onOpen: (checkpoints: StoredCheckpoint) => void,
   ): Promise<Executed> {
     const pool = this.parts.directory.current?.pool?.id ?? 0;
-    const checkpoints = this.#open({ ...place, pool, continues: () => false, hasAny: () => isRepeated }, execution);
+    const continues = (job: string): boolean => earlier.includes(job);
+    const checkpoints = this.#open(
+      { ...place, pool, continues, hasAny: () => isRepeated || earlier.length > 0 },
+      execution,
+    );
     this.#scheduled.add(checkpoints);
     onOpen(checkpoints);
     try {

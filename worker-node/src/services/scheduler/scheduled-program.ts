@@ -195,7 +195,7 @@ export class ScheduledProgram implements Disposable {
     const { requester, sandbox, secret } = terms;
     const limits = limitsOf(task, terms);
     const logs: { run?: RunLog; failure?: Uint8Array } = {};
-    const place = { job: { id: job.name, url, requester }, task: index, isRepeated };
+    const place = { job: { id: job.name, url, requester }, task: index, isRepeated, earlier: terms.continues ?? [] };
     const saving: Executable["run"] = (execution) =>
       checkpoints.runScheduled(place, executable, execution, (checkpoint) => Object.assign(state, { checkpoint }));
     const inner = sandbox

@@ -8,7 +8,6 @@ import {
   readNames,
   taskCounts,
 } from "@conun/sdk/internal/status";
-import { readScheduledLogs } from "@conun/sdk/internal/streams";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Output, toJson } from "../../../output/output.ts";
@@ -17,6 +16,7 @@ import { meantTask, openTask } from "../open-task.ts";
 import type { JobRecord } from "../record/record.ts";
 import { inputIndex } from "../record/task-numbers.ts";
 import { findScheduled, readerOf } from "../scheduler/find.ts";
+import { logsWithRetries } from "../scheduler/logs.ts";
 import { isInStream } from "../track/task-stream.ts";
 import { RunNotes } from "./run-notes.ts";
 import { printStreamLogs } from "./stream-logs.ts";
@@ -35,7 +35,7 @@ export async function logsCommand(
     const { record, index, task } = await meantTask(context, scheduled.id, which);
     await using own = await readerOf(context, scheduled);
     const hasLogs = await printLogs(context, index, scheduled.names, (print, signal) =>
-      printAll(readScheduledLogs(own.client, scheduled.validator, scheduled, { task, follow, signal }), record, print),
+      printAll(logsWithRetries({ ...scheduled, client: own.client }, { task, follow, signal }), record, print),
     );
     if (!hasLogs) context.out.note(whyNoLogs(scheduled.id, countScheduledTasks(scheduled)));
     return;

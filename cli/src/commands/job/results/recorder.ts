@@ -100,7 +100,7 @@ export class Recorder implements AsyncDisposable {
   /** Notes what a result rests on, before it is written. @param source The job or retry that has delivered it. */
   async noteSource(result: TaskResult, source: string): Promise<void> {
     const { index, batch, root, repost, check, segments, final, node } = result;
-    if (!this.#programs.has(source)) this.#programs.set(source, await this.#options.programOfRetry(source));
+    await this.noteJob(index, source);
     const jobId = repost ?? source;
     const mayChange = !final && segments === undefined && jobId === this.state.runs[this.#run]?.id;
     this.#sources.set(index, { jobId: source, root: mayChange ? root : undefined });
@@ -108,6 +108,12 @@ export class Recorder implements AsyncDisposable {
     if (check === "recomputed" || check === "corrected") return;
     this.#roots?.set(`${jobId} ${batch} ${root}`, [jobId, String(batch), root]);
     if (node !== undefined) this.#fleetJobs.add(jobId);
+  }
+
+  /** Notes only the job or retry that has delivered a result, which is final. */
+  async noteJob(index: number, jobId: string): Promise<void> {
+    if (!this.#programs.has(jobId)) this.#programs.set(jobId, await this.#options.programOfRetry(jobId));
+    this.#sources.set(index, { jobId, root: undefined });
   }
 
   resultAt(index: number): RecordedResult | undefined {

@@ -1,7 +1,7 @@
 /** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
 import { withHint } from "@conun/cli-kit/internal";
 import { hasCode, sum, weiOfThreadMicros } from "@conun/sdk/internal";
-import { NO_CHECKS, type ScheduledResult } from "@conun/sdk/internal/streams";
+import { NO_CHECKS } from "@conun/sdk/internal/streams";
 import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../../globals.ts";
 import { TRUSTED_MACHINES } from "../../../lab/summary.ts";
@@ -10,15 +10,40 @@ import { pairs, type Row } from "../../../output/output.ts";
 import { type Collected, left, type Receiving } from "../results/collect.ts";
 import { Delivery } from "../results/delivery.ts";
 import type { CostOf } from "../results/index-file.ts";
-import { outcome } from "../results/results.ts";
+import { outcome, type ResultWriter } from "../results/results.ts";
 import { speedText } from "../results/summary.ts";
 import { ArrivalScreen } from "./screen.ts";
-import { awaitEnd, failureHint, guaranteeFor, type ResultSource, tallyText, trustText } from "./source.ts";
+import {
+  type Arrival,
+  awaitEnd,
+  type Follower,
+  failureHint,
+  guaranteeFor,
+  type ResultSource,
+  tallyText,
+  trustText,
+} from "./source.ts";
+
+interface Writing extends Receiving {
+  /** Is called after the job's last result. The results of the retry that it returns go into the same folder. */
+  readonly again?: (writer: ResultWriter) => Promise<ResultSource | undefined>;
+}
 
 /** Whether a result touches only its own file, so that others can be written meanwhile. */
-function isPlain(result: ScheduledResult): boolean {
+function isPlain(result: Arrival): boolean {
+  if (result.retry !== undefined) return false;
   const { files, folders } = splitOutput(result.output);
   return outcome(result) === "ok" && result.stored === undefined && files.size + folders.length === 0;
+}
+
+/** Lets only plain results be written at the same time. */
+function inTurn(write: Follower["onResult"]): Follower["onResult"] {
+  let written = Promise.resolve();
+  return (result) => {
+    if (isPlain(result)) return write(result);
+    written = written.then(() => write(result));
+    return written;
+  };
 }
 
 /** As `writeResults`. */
@@ -26,56 +51,61 @@ export async function writeScheduled(
   given: Context,
   job: ResultSource,
   out: string,
-  options: Receiving,
+  options: Writing,
 ): Promise<Pick<Collected, "value" | "text" | "rows" | "failure">> {
   const { id, tasks } = job;
   const trust = trustText(job.names, job.isPrivate);
   const explain = (error: unknown): unknown => (job.goesOn() ? left(error, job, false) : error);
   await using delivery = await Delivery.open(given, { id, tasks, trust, out, explain }, options);
   const writer = await delivery.openWriter().catch((error: unknown) => Promise.reject(explain(error)));
-  using screen = new ArrivalScreen(given, tasks);
-  writer.downloads = { signal: given.signal, onProgress: screen.transferring };
+  const { recorder } = delivery;
   const costs = new Map<number, bigint>();
   const machines = new Map<number, string>();
   const costOf: CostOf = (task) => costs.get(task);
-  const write = async (arrived: ScheduledResult): Promise<void> => {
-    const result = delivery.place(writer, arrived);
-    const replaces = arrived.check === "corrected";
-    if (result !== undefined) await writer.write(result, replaces);
-    if (result !== undefined) machines.set(result.index, result.machine);
-    if (replaces) return;
-    costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
-    screen.show(result ?? arrived);
-  };
-  let written = Promise.resolve();
-  const writeInTurn = (result: ScheduledResult): Promise<void> => {
-    if (isPlain(result)) return write(result);
-    written = written.then(() => write(result));
-    return written;
-  };
   // The same command must not reuse what a suspect machine has computed.
   const dropSuspect = async (cause: unknown): Promise<unknown> => {
     const suspects: string[] = hasCode(cause, "RESULTS_UNVERIFIED") ? Object(cause).details.suspects : [];
     for (const [index, machine] of machines) if (suspects.includes(machine)) await writer.remove(index);
     return cause;
   };
-  const ending = awaitEnd(given, job, { ...options, out }, { onStored: () => screen.draw(), onResult: writeInTurn });
-  const cause = await ending.then(dropSuspect).finally(() => {
-    const { recorder } = delivery;
-    for (const [index, result] of recorder?.keepFinal() ?? []) {
-      writer.count(index, result);
-      costs.set(recorder?.state.entries[index]?.task ?? index, BigInt(result.cost ?? 0));
-    }
-    return recorder?.end("final", trust, costOf);
-  });
-  screen[Symbol.dispose]();
-  if (cause !== undefined && (costs.size === 0 || hasCode(cause, "TRIAL_FAILED"))) throw cause;
+  /** @returns As {@link awaitEnd}. */
+  const receive = async (source: ResultSource, showsFailures: boolean): Promise<unknown> => {
+    using screen = new ArrivalScreen(given, source.tasks, showsFailures);
+    writer.downloads = { signal: given.signal, onProgress: screen.transferring };
+    const write = async (arrived: Arrival): Promise<void> => {
+      const result = delivery.place(writer, arrived);
+      const isCorrected = arrived.check === "corrected";
+      if (result !== undefined) {
+        if (result.retry !== undefined) await recorder?.noteJob(result.index, result.retry);
+        await writer.write(result, isCorrected || result.retry !== undefined);
+        machines.set(result.index, result.machine);
+      }
+      if (isCorrected) return;
+      costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
+      screen.show(result ?? arrived);
+    };
+    const follower = { onStored: () => screen.draw(), onResult: inTurn(write) };
+    const ending = awaitEnd(given, source, { ...options, out }, follower);
+    return await ending.then(dropSuspect).finally(() => {
+      for (const [index, result] of recorder?.keepFinal() ?? []) {
+        writer.count(index, result);
+        costs.set(recorder?.state.entries[index]?.task ?? index, BigInt(result.cost ?? 0));
+      }
+      return recorder?.end("final", trust, costOf);
+    });
+  };
+  const cause = await receive(job, options.again === undefined);
+  if (hasCode(cause, "JOB_PRIVATE", "TRIAL_FAILED")) throw cause;
+  const retry = await options.again?.(writer);
+  // A retry that ends early leaves the failed results in place, so their error would hide its own.
+  const retryCause = retry && (await receive(retry, true));
+  if (cause !== undefined && costs.size === 0 && !given.dryRun) throw retryCause ?? cause;
 
   const delivered = await delivery.finish(given, writer, async () => costOf);
-  const checks = job.checks?.() ?? NO_CHECKS;
+  const checks = (retry ?? job).checks?.() ?? NO_CHECKS;
   const spent = sum([...costs.values(), weiOfThreadMicros(checks.micros)]);
   const seconds = options.since === undefined ? undefined : (performance.now() - options.since) / 1000;
-  const speed = { workers: screen.machines.size, seconds, speedup: undefined };
+  const speed = { workers: new Set(machines.values()).size, seconds, speedup: undefined };
   const windowEnd = options.earlier?.windowEnd ?? null;
   const value = {
     ...{ ok: delivered.isOk, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
@@ -86,7 +116,7 @@ export async function writeScheduled(
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
   const unsolved = delivered.unsolved > 0 ? (cause as Error | undefined) : undefined;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));
-  return { value, text, rows, failure: unsolved ?? delivered.missing ?? failed };
+  return { value, text, rows, failure: (retryCause as Error | undefined) ?? unsolved ?? delivered.missing ?? failed };
 }
 
 /** As `collect`. */

@@ -1,11 +1,19 @@
 /** Finds the job of a lab's scheduler that a command's argument means. */
 import { type Client, failure, type JobId } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
-import { type JobSummary, listScheduledJobs, type Names, readNames } from "@conun/sdk/internal/status";
+import {
+  type JobSummary,
+  listScheduledJobs,
+  type Names,
+  ownScheduledJobs,
+  readNames,
+} from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
+import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { ambiguous, idPrefixOf, meantJob, shortId } from "../job-id.ts";
+import { type JobRecord, readRecord } from "../record/record.ts";
 
 export interface FoundJob extends JobSummary {
   readonly id: JobId;
@@ -14,6 +22,9 @@ export interface FoundJob extends JobSummary {
   readonly validator: string;
   readonly names: Names;
 }
+
+/** A retry as the first job's record has it, with that job's numbers of its tasks. */
+export type RetryLink = NonNullable<JobRecord["retries"]>[number];
 
 const CANDIDATES = 6;
 
@@ -43,6 +54,28 @@ export async function readerOf(context: Context, job: FoundJob): Promise<Pick<Co
     throw failure("JOB_PRIVATE", `Job ${shortId(job.id)} is private: only ${job.user} can read it.`);
   if (isPrivate && client.signer === undefined) return connect(context, { signer: "required" });
   return { client, [Symbol.asyncDispose]: async () => undefined };
+}
+
+/** The retries that this machine has posted, oldest first. One that lacks tasks, or was cancelled without a result, is left out. */
+export async function findRetries(
+  { id, validator }: FoundJob,
+  signal: AbortSignal,
+): Promise<(RetryLink & { readonly job: JobSummary })[]> {
+  const { retries = [] } = await readRecord(id);
+  const names = retries.map(({ jobId }) => jobId);
+  const jobs = await ownScheduledJobs(validator, names, signal);
+  return retries.flatMap((retry) => {
+    const job = jobs.find(({ name }) => name === retry.jobId);
+    const isVoid = job === undefined || job.status === "open" || (job.status === "cancelled" && job.results === 0);
+    return isVoid ? [] : { ...retry, job };
+  });
+}
+
+/** A results folder needs the number of a job's tasks. */
+export function requireAllTasks({ id, status }: FoundJob): void {
+  if (status !== "open") return;
+  const hint = "Repeat this command when it has all its tasks, or cancel it first.";
+  throw cliError("USAGE", `Job ${shortId(id)} is still getting tasks from the program that began it.`, { hint });
 }
 
 function onMarket(context: Context, conun: Conun, text: string): Promise<JobId[]> {

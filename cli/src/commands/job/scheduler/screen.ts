@@ -11,16 +11,17 @@ import { outcome } from "../results/results.ts";
 const LOGGED_PARTS = 10;
 
 export class ArrivalScreen implements Disposable {
-  readonly machines = new Set<string>();
   results = 0;
   readonly #out: Context["out"];
   readonly #tasks: number;
+  readonly #namedFailures: number;
   readonly #bar: ProgressBar;
   #failures = 0;
   #part = -1;
   #isOver = false;
 
-  constructor({ out }: Context, tasks: number) {
+  constructor({ out }: Context, tasks: number, showsFailures: boolean) {
+    this.#namedFailures = showsFailures ? NAMED_TASKS : 0;
     this.#out = out;
     this.#tasks = tasks;
     this.#bar = waitingBar(out, () => false);
@@ -31,7 +32,6 @@ export class ArrivalScreen implements Disposable {
 
   show(result: ScheduledResult): void {
     this.results++;
-    this.machines.add(result.machine);
     if (outcome(result) !== "ok") this.#noteFailure(result);
     this.draw();
   }
@@ -51,7 +51,7 @@ export class ArrivalScreen implements Disposable {
   }
 
   #noteFailure(result: ScheduledResult): void {
-    if (++this.#failures > NAMED_TASKS) return;
+    if (++this.#failures > this.#namedFailures) return;
     const { index, machine, log } = result;
     const end = this.#failures === 1 && log?.length ? `; ${quotedEnd(log)}` : "";
     this.#out.note(`task ${index} failed on ${machine} (${LAB_WORDS.ending(outcome(result))})${end}`);

@@ -10,13 +10,18 @@ import { shortId } from "../job-id.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { detached, left } from "../results/collect.ts";
 import { forgetJob } from "../submit/unfinished.ts";
-import { type FoundJob, readerOf } from "./find.ts";
+import { type FoundJob, findRetries, type RetryLink, readerOf } from "./find.ts";
+
+export interface Arrival extends ScheduledResult {
+  /** The id of the retry that has computed it. */
+  readonly retry?: string;
+}
 
 export interface Follower {
   /** The server has all tasks. */
   readonly onStored?: () => void;
   /** Calls may overlap. */
-  readonly onResult: (result: ScheduledResult) => Promise<void>;
+  readonly onResult: (result: Arrival) => Promise<void>;
 }
 
 export interface ResultSource {
@@ -44,23 +49,54 @@ export function tallyText({ checked, corrected }: CheckTally): string {
 }
 
 export const failureHint = (jobId: string): string =>
-  `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. Repeat the command to run the failed tasks again; with the same --out, a map keeps its other results.`;
+  `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. \`${COMMAND} job retry ${shortId(jobId)} --failed\` runs the failed tasks again, with other limits if you give some. If you fix the script, command or environment, repeat \`job map\` with the same --out.`;
 
-/** A job that the server already has. */
+/** The ways in which a job ends before each task has a result, or in which its results are gone. */
+const ENDINGS = ["BUDGET_TOO_SMALL", "NO_MATCH", "JOB_UNKNOWN"];
+
+/** A job that the server already has. A task that this machine has retried gets the result of its last retry. */
 export function watched(job: FoundJob): ResultSource {
-  const { id, tasks, names, isPrivate, validator } = job;
+  const { id, tasks, names, isPrivate } = job;
   let goesOn = true;
   const noteEnd = (error: unknown): never => {
-    goesOn = !hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH", "JOB_PRIVATE", "JOB_UNKNOWN");
+    goesOn = !hasCode(error, "JOB_PRIVATE", ...ENDINGS);
     throw error;
   };
   const follow: ResultSource["follow"] = async (context, { onStored, onResult }) => {
     await using reader = await readerOf(context, job).catch(noteEnd);
     onStored?.();
-    const options = { signal: context.signal, onWarning: warnOnce(context) };
-    await watchScheduledJob(job, { client: reader.client, validator, options, onResult }).catch(noteEnd);
+    await watchWithRetries(context, { ...job, client: reader.client }, onResult).catch(noteEnd);
   };
   return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn };
+}
+
+/** A retry's result as one of the first job. */
+export const renumbered = (result: ScheduledResult, { jobId, tasks }: RetryLink): Arrival => ({
+  ...result,
+  index: tasks[result.index] as number,
+  retry: jobId,
+});
+
+async function watchWithRetries(context: Context, job: FoundJob, onResult: Follower["onResult"]): Promise<void> {
+  const { client, validator } = job;
+  const parts = { client, validator, options: { signal: context.signal, onWarning: warnOnce(context) } };
+  const retries = await findRetries(job, context.signal);
+  const lastRetry = new Map(retries.flatMap(({ jobId, tasks }) => tasks.map((task) => [task, jobId])));
+  let results = 0;
+  let cause: unknown;
+  for (const retry of [undefined, ...retries]) {
+    const take = async (given: ScheduledResult): Promise<void> => {
+      const result: Arrival = retry === undefined ? given : renumbered(given, retry);
+      if (lastRetry.get(result.index) !== result.retry) return;
+      await onResult(result);
+      results++;
+    };
+    await watchScheduledJob(retry?.job ?? job, { ...parts, onResult: take }).catch((error: unknown) => {
+      if (!hasCode(error, ...ENDINGS)) throw error;
+      cause ??= error;
+    });
+  }
+  if (cause !== undefined && results < job.tasks) throw cause;
 }
 
 interface Waiting {

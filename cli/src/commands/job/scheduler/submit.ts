@@ -99,7 +99,13 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
     const name = options.name ?? defaultJobName(program, chosen, options.command);
     const own = { name, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal: context.signal };
     const parts = { validator, program, client: conun.client, options: { ...chosen, ...own }, onResult };
-    job = new ScheduledJob({ ...parts, id, isDetachable: true, isChecked: options.check !== 0 });
+    job = new ScheduledJob({
+      ...parts,
+      id,
+      continues: order.continues,
+      isDetachable: true,
+      isChecked: options.check !== 0,
+    });
     job.addAll(inputs.read(), inputs.count);
     job.end();
     const announce = (): void => {

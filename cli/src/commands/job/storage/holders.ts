@@ -1,7 +1,7 @@
 /** The jobs that hold files, and which of them may be freed. */
 import { type Address, type Client, failure, getJobState, type PostedJob, progressOf } from "@conun/sdk";
 import { type HeldJob, mapAtOnce, NO_JOB } from "@conun/sdk/internal/pools";
-import { chainTime, Families, type JobRole, postingsIn } from "@conun/sdk/internal/status";
+import { chainTime, Families, type JobRole, type JobSummary, postingsIn } from "@conun/sdk/internal/status";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { shortId } from "../job-id.ts";
@@ -12,6 +12,8 @@ export interface Holder extends HeldJob {
   readonly role?: JobRole | undefined;
   /** Of the root together with its checks, backups and retries. */
   readonly state: "running" | "ended" | "not posted";
+  /** What a lab's scheduler holds beside the files, with the number of results that nobody has fetched. */
+  readonly results?: Pick<JobSummary, "user" | "isOwn"> & { readonly bytes: number; readonly unfetched: number };
 }
 
 interface Search {

@@ -28,6 +28,8 @@ export interface JobOrder
   readonly options: JobOptions & Pick<ContainerOptions, "command"> & { readonly wait?: boolean | undefined };
   /** From `chooseSeed`. Undefined if each task has its own. */
   readonly seed?: HeldSeed;
+  /** Of a scheduled retry: the first job and its earlier retries. */
+  readonly continues?: readonly string[];
   /** Takes the place of the default name. */
   readonly name?: string | undefined;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */

@@ -16,6 +16,8 @@ import { readRecord } from "../record/record.ts";
 import { taskInJob } from "../record/task-numbers.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
+import { explainScheduled } from "../scheduler/explain.ts";
+import { findScheduled } from "../scheduler/find.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { compareReplay } from "./replay-match.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
@@ -33,6 +35,8 @@ export async function explainCommand(
   { replay = false }: { readonly replay?: boolean },
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
+  const scheduled = await findScheduled(context, conun, id);
+  if (scheduled !== undefined) return await explainScheduled(context, conun, scheduled, index, replay);
   const found = await attachJob(context, conun, id);
   await using unlocked = replay ? await privateReader(context, conun, found) : undefined;
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);

@@ -43,7 +43,7 @@ export interface Whereabouts {
   readonly mayRun?: boolean;
 }
 
-const labelled = (label: string, lines: readonly string[]): Row[] =>
+export const labelled = (label: string, lines: readonly string[]): Row[] =>
   lines.map((line, at) => [at === 0 ? label : "", line]);
 
 const holderOf = (worker: HeardWorker): Holder => ({

@@ -1,14 +1,14 @@
-import { sleep } from "../../abort.ts";
-import type { Client } from "../../client/client.ts";
-import { failure } from "../../errors/failure.ts";
-import { scheduledLogsOf } from "../../logs/http.ts";
-import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
-import { throughOutage } from "../../outages/retry.ts";
-import { address, type JobId } from "../../protocol/primitives.ts";
-import { LogFeed } from "../../requester/logs/feed.ts";
-import { inReadingOrder, LogRuns } from "../../requester/logs/runs.ts";
-import type { LogEntry, LogOptions, LogOrigin } from "../../requester/logs/types.ts";
-import { hasEnded, type JobSummary, listScheduledJobs } from "../../scheduler/job-list.ts";
+import { sleep } from "../abort.ts";
+import type { Client } from "../client/client.ts";
+import { failure } from "../errors/failure.ts";
+import { scheduledLogsOf } from "../logs/http.ts";
+import { LAB_OUTAGE_SECONDS } from "../outages/limit.ts";
+import { throughOutage } from "../outages/retry.ts";
+import { address, type JobId } from "../protocol/primitives.ts";
+import { LogFeed } from "../requester/logs/feed.ts";
+import { inReadingOrder, LogRuns } from "../requester/logs/runs.ts";
+import type { LogEntry, LogOptions, LogOrigin } from "../requester/logs/types.ts";
+import { hasEnded, type JobSummary, listScheduledJobs } from "./job-list.ts";
 
 const POLL_MS = 1_000;
 /** Polls after a job's end, at most, for logs that are slower than their results. */
@@ -24,7 +24,7 @@ export async function* readScheduledLogs(
   if (job.isPrivate && !job.isOwn)
     throw failure("JOB_PRIVATE", "The job is private, so only its user can read its logs.");
   const cipher = job.isPrivate
-    ? await (await import("../../private/scheduled.ts")).cipherOfOwnJob(client, job.name)
+    ? await (await import("../private/scheduled.ts")).cipherOfOwnJob(client, job.name)
     : undefined;
   const feed = new LogFeed(scheduledLogsOf(validator, job), { task, onlyEnds: !text });
   const runs = new LogRuns();
