@@ -8,10 +8,12 @@ import {
   getJob,
   getResultRoot,
   getTerms,
+  History,
   jobIdOf,
   settle,
   transfer,
 } from "@conun/sdk";
+import { postingsIn } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { hexlify, MaxUint256 } from "ethers";
 import * as fc from "fast-check";
@@ -101,6 +103,15 @@ describe("a lab's statements", function () {
     expect(sent.slice(5)).to.deep.equal(["post", "close"]);
     await expectPaid();
     expect(errors).to.deep.equal([]);
+  });
+
+  it("are left out of the lists of jobs", async () => {
+    const { lab, settleAll } = await start();
+    const job = lab.addJob("ada").submit(1, 1_000).finish();
+    lab.runUntil(() => job.outcome, 1_000);
+    await settleAll();
+    expect((await new History(poster).jobs()).jobs).to.deep.equal([]);
+    expect(await postingsIn(poster, undefined, { fromBlock: 0 })).to.deep.equal([]);
   });
 
   it("come hourly, and carry an excess over to the next one", async () => {

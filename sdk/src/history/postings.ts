@@ -1,10 +1,12 @@
 /** Reads the postings of jobs from bounded ranges of blocks. */
 import { getJob } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
+import { MAX_VALUES } from "../client/events/decode.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { eventsNamed, type LogSpan } from "../client/events/logs.ts";
 import { newestBlock } from "../client/head.ts";
 import type { Address, JobId } from "../protocol/primitives.ts";
+import { isStatementJob } from "../protocol/statement-job.ts";
 import { firstBlockSince } from "./first-block.ts";
 
 /** Blocks before the jobs of interest in which their parents and trials are looked for. */
@@ -17,9 +19,26 @@ export async function postingsIn(client: Client, requester: Address | undefined,
   const all: PostedJob[] = [];
   for await (const event of eventsNamed(client, "market", ["JobPosted"], fields, { ...span, fromBlock })) {
     const posted = postedJob(client, event);
-    if (posted !== undefined) all.push(posted);
+    if (posted !== undefined && !isStatementJob(posted)) all.push(posted);
   }
   return all;
+}
+
+/** The block of the first posting of one of these accounts. Undefined if the span has none. */
+export async function firstPostingOf(
+  client: Client,
+  accounts: readonly Address[],
+  span: LogSpan,
+): Promise<number | undefined> {
+  let first: number | undefined;
+  for (let at = 0; at < accounts.length; at += MAX_VALUES) {
+    const fields = [undefined, accounts.slice(at, at + MAX_VALUES)];
+    for await (const { log } of eventsNamed(client, "market", ["JobPosted"], fields, span)) {
+      first = Math.min(first ?? log.blockNumber, log.blockNumber);
+      break;
+    }
+  }
+  return first;
 }
 
 /** Finds a job by the time of its posting, without searching the chain's history. */

@@ -40,6 +40,8 @@ export interface Provenance {
 export interface JobsQuestion extends HistoryOptions, Paging {
   /** Only jobs of this account. */
   readonly requester?: Address | undefined;
+  /** @internal Only jobs that were posted at or after this time, in Unix seconds. */
+  readonly since?: number | undefined;
 }
 
 /** A job and how far it is. Amounts in wei of CON. */

@@ -6,6 +6,7 @@ export { storageKeys } from "../node/scheduler/storage-keys.ts";
 export { wholeOf } from "../private/blobs.ts";
 export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";
+export { STATEMENT_PROGRAM } from "../protocol/statement-job.ts";
 export {
   hasEnded,
   type JobStatus,
@@ -45,7 +46,6 @@ export {
   WITHDRAWN,
 } from "../scheduler/messages.ts";
 export { KEPT_SECONDS, keptUntil, type PayloadHead, Payloads, storageUrlOf } from "../scheduler/payloads.ts";
-export { STATEMENT_PROGRAM } from "../scheduler/statement-job.ts";
 export { type ReceivedInput, splitInput } from "../scheduler/task-input.ts";
 export {
   type RetryPage,

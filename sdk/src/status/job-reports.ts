@@ -9,6 +9,7 @@ import type { JobId } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import type { TreeJob } from "../requester/children/tree.ts";
 import { isDone, isOver } from "../requester/track/progress.ts";
+import { listScheduledJobs } from "../scheduler/job-list.ts";
 import { Families } from "./families.ts";
 import { type Followed, FollowedJobs, type ReportedRun } from "./followed-jobs.ts";
 import { KnownPostings } from "./known-postings.ts";
@@ -67,12 +68,20 @@ export class JobReports {
     signal: AbortSignal,
   ): Promise<JobId[]> {
     await this.#look();
-    let found: JobId[] = [];
-    for await (const postings of this.#postings.growing(signal)) {
+    const scheduled = await this.#newestScheduled(count, isWanted, signal);
+    const oldest = scheduled[count - 1];
+    let found: PostedJob[] = [];
+    for await (const { postings, fromBlock } of this.#postings.growing(signal)) {
       found = await this.#newestAmong(postings, count, isWanted, signal);
-      if (found.length === count) break;
+      if (found.length === count || (oldest && (await this.#followed.timeOf(fromBlock)) < oldest.postedAt)) break;
     }
-    return found;
+    if (scheduled.length === 0) return found.map(({ jobId }) => jobId);
+    const ofMarket = await mapAtOnce(READS_AT_ONCE, found, async ({ jobId, log }) => ({
+      jobId,
+      postedAt: await this.#followed.timeOf(log.blockNumber),
+    }));
+    const all = [...ofMarket, ...scheduled].sort((a, b) => b.postedAt - a.postedAt);
+    return all.slice(0, count).map(({ jobId }) => jobId);
   }
 
   /** Undefined if the network has no such job. */
@@ -137,19 +146,35 @@ export class JobReports {
     return { now, block };
   }
 
+  /** A search covers as many jobs as the scheduler lists at once. */
+  async #newestScheduled(
+    count: number,
+    isWanted: Parameters<JobReports["newest"]>[1],
+    signal: AbortSignal,
+  ): Promise<{ readonly jobId: JobId; readonly postedAt: number }[]> {
+    const validator = this.#names.directory?.scheduler;
+    if (validator === undefined) return [];
+    for (let limit = count; ; limit *= 10) {
+      const jobs = await listScheduledJobs(validator, { of: "all", limit }, signal);
+      const wanted = jobs.filter(({ title, user }) => isWanted({ name: title, user })).slice(0, count);
+      if (wanted.length === count || jobs.length < limit)
+        return wanted.map(({ name, createdAt }) => ({ jobId: name as JobId, postedAt: createdAt }));
+    }
+  }
+
   async #newestAmong(
     postings: readonly PostedJob[],
     count: number,
     isWanted: Parameters<JobReports["newest"]>[1],
     signal: AbortSignal,
-  ): Promise<JobId[]> {
+  ): Promise<PostedJob[]> {
     const unlinked = postings.filter((job) => this.#families.tree.linkOf(job) === undefined).reverse();
-    const found: JobId[] = [];
+    const found: PostedJob[] = [];
     while (unlinked.length > 0 && found.length < count) {
       const wanted = unlinked.splice(0, READS_AT_ONCE).map(async (job) => {
         const { role } = await this.#families.kinshipOf(job, signal);
         const about = { name: await this.#nameOf(job), user: this.#names.user(job.spec.requester) };
-        return role === undefined && isWanted(about) ? [job.jobId] : [];
+        return role === undefined && isWanted(about) ? [job] : [];
       });
       found.push(...(await Promise.all(wanted)).flat());
     }

@@ -36,11 +36,13 @@ export class KnownPostings {
   }
 
   /** Gives the postings, oldest first, and then again with ever more older ones, until it has given all. */
-  async *growing(signal: AbortSignal): AsyncGenerator<readonly PostedJob[]> {
+  async *growing(
+    signal: AbortSignal,
+  ): AsyncGenerator<{ readonly postings: readonly PostedJob[]; readonly fromBlock: number }> {
     const known = this.#known;
     if (known === undefined) return;
     for (let span = LOOK_BACK_BLOCKS; ; span *= 2) {
-      yield known.postings;
+      yield { postings: known.postings, fromBlock: Math.max(known.from, this.#client.deployment.block) };
       const { from } = known;
       if (from <= this.#client.deployment.block) return;
       const older = await postingsIn(this.#client, undefined, { fromBlock: from - span, toBlock: from - 1, signal });

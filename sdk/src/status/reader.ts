@@ -16,7 +16,7 @@ import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
-import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
+import { OpenJobs, openJobsBesideScheduler, READS_AT_ONCE } from "./open-jobs.ts";
 import { atServices } from "./own-services.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
 import { queuedJobOf, scheduledTasksOn } from "./scheduled-jobs.ts";
@@ -135,7 +135,7 @@ export class StatusReader {
     this.#names = names;
     const head = await newestBlock(this.#client, 0, signal);
     const now = head.timestamp;
-    this.#jobs ??= new OpenJobs(this.#client, await this.#openSince(names, head, signal));
+    this.#jobs ??= await this.#openJobs(names, head, signal);
     const jobs = this.#jobs;
     await jobs.update(signal);
     const { states, omitted } = await jobs.unfinished(this.#inScope(jobs), now, signal);
@@ -181,6 +181,14 @@ export class StatusReader {
     for (const pool of new Set([...ofNetwork, ...pools, ...ofJobs]))
       workers.push(...(await this.#roster.workersOf(pool, names, signal)));
     return hearWorkers(distinctWorkers(workers), names, storage, signal);
+  }
+
+  async #openJobs(names: Names, head: BlockHead, signal: AbortSignal | undefined): Promise<OpenJobs> {
+    const { directory } = names;
+    const openSince = await this.#openSince(names, head, signal);
+    if (directory?.scheduler === undefined) return new OpenJobs(this.#client, openSince);
+    // The directory knows the accounts that have posted up to its block.
+    return openJobsBesideScheduler(this.#client, directory, { openSince, head: directory.block }, signal);
   }
 
   /** The block from which jobs are read. Workers follow the market anyway, and one honest report is enough. */

@@ -51,6 +51,11 @@ describe("history from the chain", function () {
     }
   });
 
+  it("jobs since a time are the newest ones", async () => {
+    const { jobs } = await history.jobs();
+    expect((await history.jobs({ since: jobs[2].postedAt })).jobs).to.deep.equal(jobs.slice(0, 3));
+  });
+
   it("pages join without a gap", async () => {
     const { jobs } = await history.jobs();
     const pages = [];

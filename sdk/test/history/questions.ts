@@ -38,6 +38,7 @@ export function questionsOf(history: History, names: Names): Readonly<Record<str
   return {
     "all jobs": (options) => history.jobs(options),
     "jobs of one requester": (options) => history.jobs({ ...options, requester: stranger }),
+    "jobs since then": (options) => history.jobs({ ...options, since: from }),
     "the newest job": (options) => history.jobs({ ...options, first: 1 }),
     "the next page of jobs": (options) => history.jobs({ ...options, first: 1, after: middle }),
     "earnings of an owner": (options) => history.earnings({ ...options, owner: worker }),

@@ -3,7 +3,7 @@ import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address } from "@conun/sdk";
 import type { PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { threadHoursFigure } from "@conun/sdk/internal";
-import { chainTime, JobReports, leasesOf, type Names, readNames, STATEMENT_PROGRAM } from "@conun/sdk/internal/status";
+import { chainTime, JobReports, leasesOf, type Names, readNames } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -54,21 +54,23 @@ export async function listCommand(
   await using conun = await connect(context, { signer: "none" });
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
-  const told = await conun.history.jobs({ requester, first: options.limit, signal });
-  const ofMarket = await listed(context, conun, told, requester);
-  for (const earlier of (await conun.earlier()).toReversed()) {
-    const first = options.limit - ofMarket.length;
-    if (first > 0)
-      ofMarket.push(
-        ...(await listed(context, earlier, await earlier.history.jobs({ requester, first, signal }), requester)),
-      );
-  }
   const isOwn = requester !== undefined && options.requester === undefined;
   const scheduled = await scheduledRows(
     await readNames(conun.client, signal),
     { ...options, requester, isOwn },
     signal,
   );
+  // Older jobs of the market would not be shown, and the chain has a job for each scheduled one.
+  const since = scheduled[options.limit - 1]?.postedAt;
+  const told = await conun.history.jobs({ requester, since, first: options.limit, signal });
+  const ofMarket = await listed(context, conun, told, requester);
+  for (const earlier of (await conun.earlier()).toReversed()) {
+    const first = options.limit - ofMarket.length;
+    if (first > 0)
+      ofMarket.push(
+        ...(await listed(context, earlier, await earlier.history.jobs({ requester, since, first, signal }), requester)),
+      );
+  }
   const jobs: JobRow[] = [...ofMarket, ...scheduled];
   if (scheduled.length > 0) jobs.sort((a, b) => b.postedAt - a.postedAt).splice(options.limit);
   signal.throwIfAborted();
@@ -93,6 +95,7 @@ async function listed(
   requester: Address | undefined,
 ): Promise<ListedJob[]> {
   const { signal } = context;
+  if (page.jobs.length === 0) return [];
   const unknown = () => undefined;
   // The list is worth having where the node no longer tells of so old a block.
   const attach = (some: readonly PastJob[]): Promise<(Job | undefined)[]> =>
@@ -111,11 +114,9 @@ async function listed(
   const titles = await jobNames(context, conun.client);
   const { storage = [] } = await networkOf(context);
   const reports = names.directory && storage.length > 0 ? new JobReports(conun.client, storage) : undefined;
-  const rows = await Promise.all(
-    jobs.map(async (job, index): Promise<ListedJob | undefined> => {
+  return Promise.all(
+    jobs.map(async (job, index): Promise<ListedJob> => {
       const posted = attached[index];
-      // It only pays for a job of the scheduler, which has a row of its own.
-      if (posted?.spec.programId === STATEMENT_PROGRAM) return undefined;
       const record = await readRecord(job.id).catch(unknown);
       const name = record?.program;
       const found = await posted?.guarantee({ signal }).catch(unknown);
@@ -140,7 +141,6 @@ async function listed(
       return { ...row, failed: isReadable && reports ? await failedTasks(reports, job, signal) : undefined };
     }),
   );
-  return rows.filter((row) => row !== undefined);
 }
 
 async function isComputed(context: Context, job: Job, names: Names): Promise<boolean> {

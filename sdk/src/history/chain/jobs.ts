@@ -4,8 +4,10 @@ import type { MarketEvent } from "../../protocol/events.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { isStatementJob } from "../../protocol/statement-job.ts";
 import { firstTotals, reduceTotals, TOTALLED } from "../../protocol/totals.ts";
 import { withTimes } from "../blocks.ts";
+import { firstBlockSince } from "../first-block.ts";
 import { pageOf } from "../page.ts";
 import type { JobsQuestion, PastJob, PastJobs } from "../questions.ts";
 import { gather, type Read } from "./read.ts";
@@ -17,12 +19,14 @@ type Jobs = Readonly<Record<JobId, GatheredJob>>;
 
 /** Reads a page of jobs from the market's events. */
 export async function readJobs(client: Client, question: JobsQuestion): Promise<Read<PastJobs>> {
-  const { requester, signal } = question;
+  const { requester, since, signal } = question;
   const { market } = client.deployment;
   const { value, ...read } = await gather<Jobs, MarketEvent>(
     client,
     {
-      question: `jobs ${client.chainId} ${market} ${requester ?? "all"}`.toLowerCase(),
+      question:
+        `jobs ${client.chainId} ${market} ${requester ?? "all"}${since === undefined ? "" : ` ${since}`}`.toLowerCase(),
+      ...(since !== undefined && { first: (head) => firstBlockSince(client, since, head, signal) }),
       start: () => ({}),
       wanted: (jobs) =>
         both(
@@ -61,7 +65,7 @@ function withEvent(job: GatheredJob, event: MarketEvent): GatheredJob {
 
 function addPosted(client: Client, jobs: Record<JobId, GatheredJob>, event: MarketEvent): void {
   const posted = postedJob(client, event);
-  if (posted === undefined) return;
+  if (posted === undefined || isStatementJob(posted)) return;
   const { jobId: id, spec, log } = posted;
   const { requester, taskCount: tasks } = spec;
   const block = log.blockNumber;

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import type { JobId } from "../../protocol/primitives.ts";
+import { STATEMENT_PROGRAM } from "../../protocol/statement-job.ts";
 import { pageVariables } from "../page.ts";
 import type { JobsQuestion, PastJob, PastJobs } from "../questions.ts";
 import { account, big, by, bytes, small } from "./fields.ts";
@@ -35,8 +36,12 @@ const JOBS = {
 
 /** Asks a subgraph for a page of jobs. */
 export async function askJobs(view: SubgraphView, question: JobsQuestion): Promise<PastJobs> {
-  const { requester } = question;
-  const filters = requester === undefined ? [] : [{ requester: requester.toLowerCase() }];
+  const { requester, since } = question;
+  const filters = [
+    { programId_not: STATEMENT_PROGRAM },
+    ...(requester === undefined ? [] : [{ requester: requester.toLowerCase() }]),
+    ...(since === undefined ? [] : [{ postedAt_gte: String(since) }]),
+  ];
   const { jobs } = await view.ask(JOBS, pageVariables(filters, question));
   return { jobs: jobs.map(pastJob) };
 }
