@@ -1,19 +1,42 @@
+import type { LogEntry } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { type RunLog, RunLogs } from "../core/logs.ts";
 import { jobHandle } from "./job-handle.ts";
+import { followScheduledLogs, isScheduled, readScheduled } from "./scheduled-jobs.ts";
 
 const DRAW_MS = 250;
 const RETRY_MS = 15_000;
 
 export interface JobLogs {
-  readonly state: "following" | "ended" | "private" | "webAssembly" | "failed";
+  readonly state: "following" | "ended" | "private" | "withheld" | "webAssembly" | "failed";
   readonly runs: readonly RunLog[];
   readonly omitted: number;
   readonly error?: unknown;
 }
 
 const NONE: JobLogs = { state: "following", runs: [], omitted: 0 };
+
+/** @returns A state if the page can show no logs of the job. */
+async function entriesOf(
+  id: string,
+  task: number | undefined,
+  signal: AbortSignal,
+): Promise<AsyncIterable<LogEntry> | JobLogs["state"]> {
+  const followScheduled = async (error?: unknown): Promise<AsyncIterable<LogEntry> | "private"> => {
+    const scheduled = await readScheduled(id, signal);
+    if (scheduled === undefined) throw error;
+    return scheduled.isPrivate ? "private" : followScheduledLogs(scheduled, task, signal);
+  };
+  if (isScheduled(id)) return followScheduled();
+  const job = await jobHandle(id).catch((error: unknown) =>
+    Object(error).code === "JOB_UNKNOWN" ? followScheduled(error) : Promise.reject(error),
+  );
+  if (job === "private" || Symbol.asyncIterator in job) return job;
+  const { kind, isPrivate } = await job.guarantee({ signal });
+  if (isPrivate) return "private";
+  return kind === "pool" ? job.logs({ task, follow: true, signal }) : "webAssembly";
+}
 
 async function follow(
   id: string,
@@ -29,17 +52,15 @@ async function follow(
     if (!signal.aborted) show({ state, runs: logs.runs, omitted: logs.omitted, error });
   };
   try {
-    const job = await jobHandle(id);
-    const { kind, isPrivate } = await job.guarantee({ signal });
-    if (isPrivate) return draw("private");
-    if (kind !== "pool") return draw("webAssembly");
-    for await (const entry of job.logs({ task, follow: true, signal })) {
+    const entries = await entriesOf(id, task, signal);
+    if (typeof entries === "string") return draw(entries);
+    for await (const entry of entries) {
       logs.add(entry);
       timer ??= setTimeout(() => draw("following"), DRAW_MS);
     }
     draw("ended");
   } catch (error) {
-    draw("failed", error);
+    draw(Object(error).code === "STORAGE_DENIED" && isScheduled(id) ? "withheld" : "failed", error);
   }
 }
 

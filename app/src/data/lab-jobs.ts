@@ -5,11 +5,13 @@ import { useState } from "preact/hooks";
 import { isUnderWay } from "../core/lab-job.ts";
 import { RunLogs } from "../core/logs.ts";
 import { pythonAnswerOf } from "../core/python-answer.ts";
+import { type LabReport, reportOfScheduled } from "../core/scheduled-job.ts";
 import { chainClient } from "./client.ts";
 import { jobHandle } from "./job-handle.ts";
 import { releaseRetry } from "./lab-key.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";
+import { isScheduled, readScheduled } from "./scheduled-jobs.ts";
 
 const EVERY_MS = { moving: 3_000, still: 9_000 } as const;
 const LAST_LINES = 8;
@@ -28,13 +30,21 @@ async function reports(): Promise<JobReports> {
 export const readReport = async (id: string, signal: AbortSignal): Promise<JobReport | undefined> =>
   (await reports()).read(id as JobId, signal);
 
+/** The market is asked first, because a user could name a scheduled job like one of its jobs. */
+async function readLabReport(id: string, signal: AbortSignal): Promise<LabReport | undefined> {
+  const ofMarket = isScheduled(id) ? undefined : await readReport(id, signal);
+  if (ofMarket !== undefined) return ofMarket;
+  const scheduled = await readScheduled(id, signal);
+  return scheduled && reportOfScheduled(scheduled);
+}
+
 /** A job with the outcomes of its tasks; null if the network does not know it. */
-export function useReport(id: string | undefined): Query<JobReport | null> {
+export function useReport(id: string | undefined): Query<LabReport | null> {
   const [pace, setPace] = useState<keyof typeof EVERY_MS>("moving");
-  const read = async (signal: AbortSignal): Promise<JobReport | null> => {
-    const report = await readReport(id as string, signal);
+  const read = async (signal: AbortSignal): Promise<LabReport | null> => {
+    const report = await readLabReport(id as string, signal);
     setPace(report === undefined || report.isStream || isUnderWay(report.tally) ? "moving" : "still");
-    if (report !== undefined) void releaseRetry(report);
+    if (report !== undefined && !("scheduled" in report)) void releaseRetry(report);
     return report ?? null;
   };
   return useQuery(id && `report ${id}`, read, { every: EVERY_MS[pace] });

@@ -17,6 +17,7 @@ export const logWords = texts({
     following: "Waiting for logs. A task's standard error appears here while it runs.",
     ended: "There are no logs. No task ran, or the logs have expired.",
     private: "This job is private, so its logs are encrypted. Its requester reads them with",
+    withheld: "Only the job's user and the administrator can read its logs.",
     webAssembly: "Workers keep no logs of WebAssembly tasks. To see a task's standard error, run",
   },
   ko: {
@@ -34,6 +35,7 @@ export const logWords = texts({
     following: "로그를 기다리는 중입니다. 일감이 실행되는 동안 표준 오류가 여기에 표시됩니다.",
     ended: "로그가 없습니다. 실행된 일감이 없거나, 보관 기간이 지났습니다.",
     private: "비공개 작업이라 로그가 암호화되어 있습니다. 작업을 올린 사람은 다음 명령으로 읽습니다:",
+    withheld: "작업을 올린 사람과 관리자만 로그를 읽을 수 있습니다.",
     webAssembly: "WebAssembly 일감의 로그는 보관되지 않습니다. 표준 오류를 보려면:",
   },
 });

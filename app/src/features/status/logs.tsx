@@ -115,6 +115,7 @@ export function Logs({ id, task, shownAs }: LogsProps): JSX.Element {
     <div class="task-logs">
       {state === "private" ? <Hint text={t.private} command={`${command} ${task ?? ""} -f`} /> : null}
       {state === "webAssembly" ? <Hint text={t.webAssembly} command={replayCommand(id, task)} /> : null}
+      {state === "withheld" ? <p class="note">{t.withheld}</p> : null}
       {state === "failed" ? <Trouble error={error} retry={retry} /> : null}
       {runs.length === 0 && (state === "following" || state === "ended") ? <p class="note">{t[state]}</p> : null}
       {shown.map((run, at) => (

@@ -38,6 +38,7 @@ function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: strin
   const { jobId, role, pool, postedAt, tasks, machines, waitingFor, children } = job;
   const report = useReport(jobId).known.value.data;
   const showsLogs = logsOf.value === jobId;
+  const isMarketStream = report?.isStream === true && !("scheduled" in report);
   const toggle = (): void => {
     logsOf.value = showsLogs ? undefined : jobId;
   };
@@ -54,7 +55,7 @@ function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: strin
         <div class="queued-progress">
           <TaskProgress of={report ?? withoutOutcomes(tasks)} machines={machines} />
         </div>
-        {pool === 0 || report?.isStream || role === "check" || role === "backup" ? null : (
+        {pool === 0 || isMarketStream || role === "check" || role === "backup" ? null : (
           <button type="button" class="button quiet small" aria-expanded={showsLogs} onClick={toggle}>
             {logWords.logs}
           </button>

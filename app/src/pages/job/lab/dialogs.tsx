@@ -1,4 +1,4 @@
-import type { JobReport } from "@conun/sdk/internal/status";
+import type { JobReport, JobSummary } from "@conun/sdk/internal/status";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { go } from "../../../browser/place.ts";
@@ -7,6 +7,7 @@ import { causesOf, rangesText, tasksToRetry } from "../../../core/lab-job.ts";
 import { jobHandle } from "../../../data/job-handle.ts";
 import { retryTasks, stopJob } from "../../../data/lab-actions.ts";
 import { readReport } from "../../../data/lab-jobs.ts";
+import { stopScheduled } from "../../../data/scheduled-jobs.ts";
 import { Trouble } from "../../../parts/answer.tsx";
 import { common } from "../../../text/common.ts";
 import { labJobWords as t } from "../../../text/lab-job.ts";
@@ -71,6 +72,17 @@ export function confirmStop(report: JobReport, isOwn: boolean): Promise<void> {
     <Confirm {...modal} title={isOwn ? t.stopOwn : t.stopOthers(report.user)} action={{ label: t.stop, run }}>
       <p>{t.stopNote}</p>
       {report.isStream ? <p>{t.stopStream}</p> : null}
+    </Confirm>
+  ));
+}
+
+/** As {@link confirmStop}. */
+export function confirmScheduledStop(job: JobSummary): Promise<void> {
+  const action = { label: t.stop, run: () => stopScheduled(job) };
+  return ask<void>((modal) => (
+    <Confirm {...modal} title={job.isOwn ? t.stopOwn : t.stopOthers(job.user)} action={action}>
+      <p>{t.stopScheduled}</p>
+      {job.status === "open" ? <p>{t.stopStream}</p> : null}
     </Confirm>
   ));
 }

@@ -21,6 +21,7 @@ import { roleWords } from "../../../text/status.ts";
 import { Actions } from "./actions.tsx";
 import { Failures } from "./failures.tsx";
 import { LabResults } from "./results.tsx";
+import { ScheduledJob } from "./scheduled.tsx";
 import { Summary } from "./summary.tsx";
 import { TaskView } from "./task.tsx";
 import { LabTimeline } from "./timeline.tsx";
@@ -87,7 +88,12 @@ export default function LabJob({ of: { id = "" } }: { readonly of: PageParameter
   const isId = isJobId(id);
   const query = useReport(isId ? id.toLowerCase() : undefined);
   const { data } = query.known.value;
-  if (data) return <Answer of={query}>{() => <Body report={data} reload={query.reload} />}</Answer>;
+  if (data) {
+    const { reload } = query;
+    const page =
+      "scheduled" in data ? <ScheduledJob report={data} reload={reload} /> : <Body report={data} reload={reload} />;
+    return <Answer of={query}>{() => page}</Answer>;
+  }
   if (isId && data === undefined) {
     return (
       <Page title={jobWords.unnamed(id.slice(0, 10))}>

@@ -25,7 +25,7 @@ export function Command({ text, command }: { readonly text: string; readonly com
   );
 }
 
-function headline({ tally, total }: JobReport, standing: Standing): string {
+export function headline({ tally, total }: Pick<JobReport, "tally" | "total">, standing: Standing): string {
   const number = (n: number): string => wholeNumber(n, language.value);
   if (standing === "failed") return t.failed(number(tally.failed), number(total), total);
   return standing === "succeeded" || standing === "finished" ? t[standing](number(total), total) : t[standing];
