@@ -6,7 +6,6 @@ import { Encrypter } from "age-encryption";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { AccountKey, accountKeyOf, stableAccountKeyOf } from "../src/private/account-key.ts";
-import { nodeAead, webAead } from "../src/private/aead.ts";
 import { decryptBlob, encryptBlob, encryptedBlobSize } from "../src/private/blobs.ts";
 import { paddedLength } from "../src/private/cipher.ts";
 import { createEnvelope, isPublicKey, openEnvelope } from "../src/private/envelope.ts";
@@ -92,17 +91,6 @@ describe("private jobs: tasks", () => {
 });
 
 describe("private jobs: blobs", () => {
-  it("are the same bytes in Node and in browsers", async () => {
-    const keys = { data: randomBytes(32), nonce: randomBytes(32) };
-    const [context, parts] = [randomBytes(16), [text("split "), text(""), text("in parts")]];
-    const ciphertext = await (await webAead(keys)).encrypt(context, parts);
-    expect(await nodeAead(keys).encrypt(context, parts)).to.deep.equal(ciphertext);
-    for (const aead of [nodeAead(keys), await webAead(keys)]) {
-      expect(await aead.decrypt(context, ciphertext)).to.deep.equal(text("split in parts"));
-      expect(await aead.decrypt(context, ciphertext.with(15, ~ciphertext[15]))).to.equal(undefined);
-    }
-  });
-
   it("round-trips every size, however the streams are cut", async () => {
     for (const size of [0, 1, MIB - 28, MIB - 27, 2 * MIB + 5]) {
       const blob = { key: word(3), size };

@@ -36,7 +36,7 @@ export async function* encryptBlob({ key, size }: BlobKey, source: Source): Asyn
     return cipher.encrypt({ purpose: "blob", index: index++ }, parts, length);
   };
   const wrongSize = (): Error => storageError("STORAGE_BAD_INPUT", `The blob to encrypt does not have ${size} bytes.`);
-  for await (const parts of chunksOf(source, CHUNK_BYTES, size, wrongSize)) yield await encryptNext(parts);
+  for await (const chunk of chunksOf(source, CHUNK_BYTES, size, wrongSize)) yield await encryptNext([chunk]);
   while (index * CHUNK_BYTES < padded) yield await encryptNext([]);
 }
 
@@ -50,8 +50,7 @@ export async function* decryptBlob({ key, size }: BlobKey, source: Source, first
   const cipher = await Cipher.of(toBytes(key));
   const corrupt = (): Error => storageError("STORAGE_CORRUPT", "An encrypted blob does not match its key and size.");
   let index = first;
-  for await (const parts of chunksOf(source, LEAF_BYTES, encryptedBlobSize(size) - first * LEAF_BYTES, corrupt)) {
-    const chunk = parts.length === 1 ? (parts[0] as Uint8Array) : concat(parts);
+  for await (const chunk of chunksOf(source, LEAF_BYTES, encryptedBlobSize(size) - first * LEAF_BYTES, corrupt)) {
     const plain = await cipher.decrypt({ purpose: "blob", index }, chunk);
     if (plain === undefined) throw corrupt();
     const left = size - index++ * CHUNK_BYTES;
@@ -66,27 +65,27 @@ export async function wholeOf(stream: AsyncIterable<Uint8Array>): Promise<Uint8A
   return concat(pieces);
 }
 
-/** A source of exactly `total` bytes, in chunks of `length` but for the last. A chunk comes as uncopied parts. */
+/** A source of exactly `total` bytes, in chunks of `length` but for the last. */
 async function* chunksOf(
   source: Source,
   length: number,
   total: number,
   wrongTotal: () => Error,
-): AsyncGenerator<Uint8Array[]> {
+): AsyncGenerator<Uint8Array> {
   let left = total;
-  let parts: Uint8Array[] = [];
+  let chunk = new Uint8Array(Math.min(length, left));
   let filled = 0;
   for await (let piece of source) {
     if (piece.length > left) throw wrongTotal();
     while (piece.length > 0) {
-      const taken = Math.min(piece.length, length - filled);
-      parts.push(piece.subarray(0, taken));
+      const taken = Math.min(piece.length, chunk.length - filled);
+      chunk.set(piece.subarray(0, taken), filled);
       piece = piece.subarray(taken);
       filled += taken;
       left -= taken;
-      if (filled < length && left > 0) continue;
-      yield parts;
-      parts = [];
+      if (filled < chunk.length) continue;
+      yield chunk;
+      chunk = new Uint8Array(Math.min(length, left));
       filled = 0;
     }
   }
