@@ -227,6 +227,11 @@ export function createProgram(
     .argument("<job>", JOB)
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
+  job
+    .command("share", { hidden: true })
+    .description("let every user of the lab read a job's results and logs; this cannot be undone")
+    .argument("<job>", JOB)
+    .action(act(async () => (await import("./commands/job/scheduler/share.ts")).shareCommand));
   job.command("serve", { hidden: true }).action(
     act(async () => {
       const { serveCommand } = await import("./commands/job/serve/serve.ts");

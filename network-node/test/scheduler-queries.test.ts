@@ -3,7 +3,13 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { readRetryPage, readTaskReport } from "@conun/sdk/internal/scheduler";
-import { freeScheduledJobs, listScheduledJobs, ownScheduledJobs, stopScheduledJob } from "@conun/sdk/internal/status";
+import {
+  freeScheduledJobs,
+  listScheduledJobs,
+  ownScheduledJobs,
+  shareScheduledJob,
+  stopScheduledJob,
+} from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { answerQuery } from "../src/scheduler/queries.ts";
 import { TaskTable } from "../src/scheduler/table.ts";
@@ -61,6 +67,16 @@ describe("the scheduler's routes for jobs and tasks", () => {
   afterEach(() => {
     server.close();
     lab.database[Symbol.dispose]();
+  });
+
+  it("lets others read the results of a job that its user has shared, but not its inputs", async () => {
+    const [job, other] = [unfetched(1), unfetched(1)];
+    expect(await refusalOf(shareScheduledJob(as("bob"), keyOf(job), signal))).to.contain("administrator can share");
+    await shareScheduledJob(as("ada"), keyOf(job), signal);
+    const readers = [job, other].map((one) => lab.addReader(one, { name: "bob" }));
+    lab.run(1_000);
+    expect(readers.map(({ results }) => results.length)).to.deep.equal([1, 0]);
+    expect(await refusalOf(readRetryPage(as("bob"), keyOf(job), 0, signal))).to.contain("only its user");
   });
 
   it("keeps the inputs of failed and dropped tasks through a restart, in pages, for two weeks", async () => {

@@ -1,6 +1,6 @@
 // The job commands through the scheduler of a real validator, with real workers and containers.
 import { randomUUID } from "node:crypto";
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
@@ -79,7 +79,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("cannot be funded");
   });
 
-  it("leaves no plain text of a job's program, files or large values in the lab's storage", async () => {
+  it("leaves no plain text of a job's program, files or large values in the lab's storage, and shares results on request", async () => {
     const mark = "confidential";
     writeInputs("own", { "large.txt": mark.repeat(1_000_000), "medium.txt": mark.repeat(10_000) });
     const copy = (out, script, ...more) => [
@@ -90,6 +90,12 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     const { log } = await ada.run(copy("as-files", `exec < {}; ${print}`, "--placeholders"));
     expect(log).to.contain("readable only by the job's user").and.to.contain("2 input files");
     await ada.run(copy("as-values", print));
+    const id = await jobOf({ log });
+    expect(await bob.refused(`conun job get ${id} --out early`)).to.contain("Only its user and the administrator");
+    await ada.run(`conun job share ${id}`);
+    await bob.run(`conun job get ${id} --out shared`);
+    expect(globSync(`${bob.folder}/shared/*`).map((path) => statSync(path).size)).to.include(12_000_001);
+    await bob.run(`conun job logs ${id}`);
     for (const out of ["as-files", "as-values"])
       for (const name of ["large.txt", "medium.txt"]) expect(textAt(out, name) === textAt("own", name)).to.equal(true);
     const blocks = globSync(`${lab.server.folder}/**/storage/blocks/*/*.data`);

@@ -134,9 +134,9 @@ export class Clients {
   }
 
   #watch(peer: Peer, { job: name, user, fetched }: Message<"watch">): Refusal {
-    if (user !== peer.name && !peer.isAdministrator)
-      return ["JOB_PRIVATE", "Only its user and the administrator can read a job."];
     const stored = this.#cluster.table.job(user, name);
+    if (user !== peer.name && !peer.isAdministrator && !stored?.isShared)
+      return ["JOB_PRIVATE", "Only its user and the administrator can read a job that is not shared."];
     return stored === undefined ? LOST : this.#attach(peer, stored, { accepted: 0, fetched });
   }
 

@@ -32,7 +32,7 @@ const jobQuerySchema = z.strictObject({
 const orderSchema = z.strictObject({
   user: z.string(),
   names: namesSchema,
-  action: z.enum(["cancel", "close", "free"]),
+  action: z.enum(["cancel", "close", "free", "share"]),
 });
 
 const ROUTES: ReadonlyMap<string, (query: Query) => Answer> = new Map([
@@ -76,7 +76,7 @@ function change(query: Query): Answer {
   if (data === undefined) return INVALID;
   const { user, names, action } = data;
   if (!mayManage(caller, user)) {
-    const message = `only its user and the administrator can ${action === "free" ? "free" : "cancel"} a job`;
+    const message = `only its user and the administrator can ${action === "close" ? "cancel" : action} a job`;
     return { status: 403, code: CODES.rejected, message };
   }
   const read = (): JobRow[] => names.flatMap((name) => table.job(user, name) ?? []);
@@ -84,6 +84,9 @@ function change(query: Query): Answer {
   if (jobs.length < names.length) return NO_JOB;
   if (action === "free" && !jobs.every(hasEnded)) {
     return { status: 409, code: CODES.rejected, message: "only a job that has ended can be freed" };
+  }
+  if (action === "share" && jobs.some(({ isPrivate }) => isPrivate)) {
+    return { status: 409, code: CODES.rejected, message: "a private job cannot be shared" };
   }
   const isSaved = server.carryOut({ jobs, action });
   if (!isSaved) return { status: 503, code: CODES.down, message: "the table cannot be saved" };
@@ -105,6 +108,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       user,
       isOwn,
       isPrivate: row.isPrivate === 1,
+      isShared: row.isShared === 1,
       title,
       status,
       createdAt: Math.floor(row.createdAt / 1000),

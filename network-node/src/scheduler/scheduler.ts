@@ -1,16 +1,17 @@
 import { type ClientMessage, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { cancel, close } from "./cancellation.ts";
 import { Clients } from "./clients.ts";
-import { Cluster, type Outgoing, type Peer, type Quota } from "./cluster.ts";
+import { Cluster, type Job, type Outgoing, type Peer, type Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
 import { freeJob, freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
 import { type Blockage, balanceCopies, blockageOf, dispatch } from "./placement.ts";
 import { type JobRow, TaskTable } from "./table.ts";
 
-const ACTIONS = { cancel, close, free: freeJob };
+const share = ({ table }: Cluster, { row }: Job): void => table.share(row.id);
+const ACTIONS = { cancel, close, free: freeJob, share };
 
-/** A request to end jobs early or to free their results, from somebody who may. */
+/** A request to end jobs early, or to free or share their results, from somebody who may. */
 export interface Order {
   /** As the table has them now. */
   readonly jobs: readonly JobRow[];

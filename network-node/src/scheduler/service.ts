@@ -52,7 +52,9 @@ export class SchedulerService implements AsyncDisposable {
     this.#options = options;
     this.#account = accountOf(options.folder.keys);
     this.#database = new Database(dataPath(options.folder, SCHEDULER_FILE));
-    this.#logs = new SchedulerLogs(dataPath(options.folder, LOGS_FILE));
+    const isShared = (user: string, job: string): boolean =>
+      new TaskTable(this.#database).job(user, job)?.isShared === 1;
+    this.#logs = new SchedulerLogs(dataPath(options.folder, LOGS_FILE), isShared);
     this.#paying = this.#keepPaying();
   }
 

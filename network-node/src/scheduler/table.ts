@@ -13,6 +13,8 @@ export interface JobRow {
   readonly createdAt: number;
   readonly isPrivate: 0 | 1;
   readonly isMixed: 0 | 1;
+  /** Whether every user may read its results and logs. */
+  readonly isShared: 0 | 1;
   /** The name of the job whose tasks it repeats. */
   readonly checks: string | null;
   /** The most thread-microseconds that it may cost, and whether it was cancelled for that. */
@@ -67,7 +69,7 @@ type Bytes = { readonly bytes: Uint8Array };
 const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
-  is_over_budget AS isOverBudget, is_mixed AS isMixed FROM jobs`;
+  is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared FROM jobs`;
 const IDS_PER_MS = 1_000;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
@@ -146,6 +148,10 @@ export class TaskTable {
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
     const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget];
     this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.id);
+  }
+
+  share(job: number): void {
+    this.#database.run("UPDATE jobs SET is_shared = 1 WHERE id = ?", job);
   }
 
   description(job: number): Uint8Array {

@@ -19,6 +19,7 @@ export {
   listScheduledJobs,
   MAX_LISTED_JOBS,
   ownScheduledJobs,
+  shareScheduledJob,
   stopScheduledJob,
 } from "../scheduler/job-list.ts";
 export { describeObstacle } from "../scheduler/obstacles.ts";

@@ -23,6 +23,8 @@ export interface JobSummary {
   readonly user: string;
   readonly isOwn: boolean;
   readonly isPrivate: boolean;
+  /** Whether every user may read its results and logs. */
+  readonly isShared: boolean;
   /** As its user wrote it. */
   readonly title: string;
   readonly status: JobStatus;
@@ -96,6 +98,15 @@ export async function stopScheduledJob(
   return job as JobSummary;
 }
 
+/** Lets every user of the lab read a job's results and logs. Throws as {@link askScheduler}. */
+export async function shareScheduledJob(
+  validator: string,
+  { user, name }: Pick<JobSummary, "user" | "name">,
+  signal: AbortSignal,
+): Promise<void> {
+  await order(validator, user, [name], "share", signal);
+}
+
 /** How many of a job's tasks are in each state. The rest of `total` was cancelled. */
 export function countScheduledTasks({
   status,
@@ -112,7 +123,7 @@ function order(
   validator: string,
   user: string,
   names: readonly string[],
-  action: "cancel" | "close" | "free",
+  action: "cancel" | "close" | "free" | "share",
   signal: AbortSignal,
 ): Promise<JobSummary[]> {
   const fields = { user, names: names.join(), action };

@@ -14,6 +14,7 @@ import { pairs, timeText } from "../../../output/output.ts";
 import { readRecord } from "../record/record.ts";
 import { countsText, type Standing } from "../track/standing.ts";
 import type { FoundJob } from "./find.ts";
+import { SHARED } from "./share.ts";
 import { guaranteeFor } from "./source.ts";
 
 export function standingOfScheduled({ status, machines }: JobSummary): Standing {
@@ -40,7 +41,7 @@ export async function describeScheduled({ out }: Context, job: FoundJob): Promis
       ["progress", `${countsText(tasks) || "no tasks"}${failed === 0 ? "" : `; ${failed} failed`}`],
       ["machines", someNames(machines.map((machine) => `${machine.tasks} on ${machine.name}`)) || undefined],
       ["used", LAB_WORDS.amount(spent)],
-      ["data", scheduledDataText(job.isPrivate)],
+      ["data", job.isShared ? SHARED : scheduledDataText(job.isPrivate)],
     ]),
   );
 }
