@@ -110,9 +110,10 @@ describe("the spot checks of a scheduler's job", () => {
 
   it("fails if two machines disagree and there is no third", async function () {
     this.timeout(20_000);
-    const { error } = await runOn([right, wrong]);
+    const { job, error } = await runOn([right, wrong]);
     expect(error).to.include({ code: "RESULTS_UNVERIFIED" });
     expect(error.details.suspects).to.have.members(["pc0", "pc1"]);
+    expect(await fetchAgain(job).catch(({ message }) => message)).to.contain("no longer keeps");
   });
 
   it("blames no machine for a program whose results change", async () => {

@@ -9,7 +9,9 @@ import { proxyAgentFor } from "@conun/sdk/node";
 import { WebSocket } from "ws";
 import type { Peer } from "../../src/scheduler/cluster.ts";
 import type { Database } from "../../src/scheduler/database.ts";
+import { answerQuery } from "../../src/scheduler/queries.ts";
 import { SchedulerServer } from "../../src/scheduler/server.ts";
+import { TaskTable } from "../../src/scheduler/table.ts";
 import { selfSign } from "../../src/tls/certificate.ts";
 import { tlsKeyOf } from "../../src/tls/key.ts";
 import { serveTls } from "../../src/tls/listener.ts";
@@ -25,13 +27,19 @@ export async function serveScheduler(database: Database, onError: (error: unknow
     const [, , role, name] = (request.url ?? "").split("/");
     scheduler.accept(request, stream, head, { role, name } as Peer);
   });
+  server.on("request", (request, response) => {
+    const [, , role, name, ...route] = (request.url ?? "").split("/");
+    const place = new URL(`/${route.join("/")}`, `https://${HOST}`);
+    const caller = { role, name } as Peer;
+    answerQuery(request, response, { place, caller, table: new TaskTable(database), server: scheduler });
+  });
   serveTls(server, { certificate: CERTIFICATE, privateKey: KEY.privateKey });
   await once(server.listen(0, HOST), "listening");
   return {
     url: `https://${HOST}:${(server.address() as AddressInfo).port}${pinPath(pinOfKey(KEY.publicKey))}`,
     [Symbol.dispose]() {
       scheduler[Symbol.dispose]();
-      server.close();
+      server.close().closeAllConnections();
     },
   };
 }

@@ -14,6 +14,7 @@ import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { resolveOptions } from "../../requester/plan/resolve.ts";
 import { warn } from "../../requester/request/accept.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
+import { freeScheduledJobs, listScheduledJobs } from "../../scheduler/job-list.ts";
 import { JobSession } from "../../scheduler/job-session.ts";
 import {
   billedThreadsOf,
@@ -270,8 +271,17 @@ export class ScheduledJob {
     await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#receiver.delivered]);
     await abortable(Promise.resolve(this.#checks?.decided()), this.#cancelled.signal).catch(() => undefined);
     await this.#checks?.[Symbol.asyncDispose]();
+    if (hasCode(this.#cancelled.signal.reason, "RESULTS_UNVERIFIED")) await this.#freeResults().catch(() => undefined);
     signal?.removeEventListener("abort", onAbort);
     this.#cancelled.signal.throwIfAborted();
+  }
+
+  /** A later reader would not know that some of them are suspect. */
+  async #freeResults(): Promise<void> {
+    const { validator } = this.#parts;
+    const signal = AbortSignal.timeout(CANCELLING_MS);
+    const [job] = await listScheduledJobs(validator, { prefix: this.id, limit: 1 }, signal);
+    if (job?.isOwn) await freeScheduledJobs(validator, job.user, [this.id], signal);
   }
 
   /** This client cannot go on. */
