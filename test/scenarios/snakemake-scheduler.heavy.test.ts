@@ -138,10 +138,11 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     await until("the job is cancelled", () => rowOf(name).status === "cancelled");
   });
 
-  it("leaves steps with a budget to the market", async () => {
-    const run = await succeeded(snakemake(sleeping(0), "--conun-budget=10", "first"));
-    expect(postedBy(run)).to.have.length(1);
-    expect(jobsOf(run)).to.deep.equal([]);
+  it("ends a step that has used its budget", async () => {
+    const run = await snakemake(sleeping(600), "--conun-budget=0.0002", "first");
+    expect(await run.ended).to.equal(1);
+    expect(run.log).to.contain("exceeded its time limit");
+    expect([postedBy(run).length, jobsOf(run).length]).to.deep.equal([0, 1]);
   });
 
   it("goes on after a restart of the server", async () => {
