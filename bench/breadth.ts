@@ -3,7 +3,6 @@ import { commandRows, importRows } from "./breadth/commands.ts";
 import { pythonRows } from "./breadth/python.ts";
 import { schedulerRows } from "./breadth/scheduler.ts";
 import { snakemakeRows } from "./breadth/snakemake.ts";
-import { scheduledRows } from "./lab/job-time.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 
@@ -14,7 +13,6 @@ export const run: Bench = (context) =>
       ["scheduler", schedulerRows],
       ["commands", commandRows],
       ["imports", importRows],
-      ["hyperqueue", scheduledRows],
       ["python", pythonRows],
       ["snakemake", snakemakeRows],
     ],

@@ -13,7 +13,7 @@ import { repeat, secondsRow } from "../python/lab.ts";
 
 const FILES = 1_000;
 const FITS = 100;
-const LAB = { machines: 2, threads: 1, hasScheduler: true } as const;
+const LAB = { machines: 2, threads: 1 } as const;
 
 interface Case {
   readonly name: string;

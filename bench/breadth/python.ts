@@ -29,5 +29,5 @@ export function pythonRows(context: BenchContext): Promise<Row[]> {
     const { own } = await repeat(context, async () => ({ own: await time("one_map 1", "conun") }));
     return [...rows, { ...secondsRow("small_map", own), goal: 0.1 }];
   };
-  return withUser(context.signal, measure, true);
+  return withUser(context.signal, measure);
 }

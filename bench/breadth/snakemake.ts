@@ -48,5 +48,5 @@ export async function snakemakeRows(context: BenchContext): Promise<Row[]> {
     }
     return rows;
   };
-  return withDesktops(signal, measure, { machines: 2, threads: 1, hasScheduler: true });
+  return withDesktops(signal, measure, { machines: 2, threads: 1 });
 }

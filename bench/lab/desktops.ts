@@ -19,7 +19,6 @@ export interface StaffedLab {
 
 interface LabOptions {
   readonly isTrusted?: boolean;
-  readonly hasScheduler?: boolean;
   readonly machines?: number;
   readonly threads?: number;
   /** Each worker offers its number as the file `seconds` of the mount `machine`. */
@@ -37,16 +36,10 @@ function offerSeconds(folder: string, seconds: number): Record<string, string> {
 export async function withDesktops<T>(
   signal: AbortSignal,
   work: (staffed: StaffedLab) => Promise<T>,
-  {
-    isTrusted = true,
-    hasScheduler = false,
-    machines = CASE.workers,
-    threads = CASE.threads,
-    secondsByWorker,
-  }: LabOptions = {},
+  { isTrusted = true, machines = CASE.workers, threads = CASE.threads, secondsByWorker }: LabOptions = {},
 ): Promise<T> {
   const line = `conun network start lab --closed${isTrusted ? " --trusted" : ""}`;
-  await using lab = await startLab(line, { env: { CONUN_SCHEDULER: hasScheduler ? "1" : "0" } });
+  await using lab = await startLab(line);
   signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
   const invitation = await lab.invite(`desktops --worker --machines ${machines}`);
   const env = { CONUN_WORK_CORES: `${threads}` };

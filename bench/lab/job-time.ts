@@ -17,14 +17,13 @@ interface Shape {
   readonly goal: number;
   /** Whether a worker is killed. */
   readonly kills?: boolean;
-  readonly hasScheduler?: boolean;
   /** In place of `seconds`, if the machines differ. */
   readonly secondsByWorker?: readonly number[];
 }
 
 const LONG: Shape = { name: "over_hyperqueue", tasks: CASE.tasks, seconds: CASE.seconds, goal: 1.05 };
-const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.35 };
-const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 4 };
+const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.05 };
+const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 1.1 };
 const UNEVEN: Shape = {
   name: "uneven_over_hyperqueue",
   tasks: 32,
@@ -119,9 +118,3 @@ export const unevenRows = (context: BenchContext): Promise<Row[]> => compare(con
 export const roundRows = (context: BenchContext): Promise<Row[]> => compare(context, ROUND, [true, false]);
 export const shortRows = (context: BenchContext): Promise<Row[]> => compare(context, SHORT, [true]);
 export const killedRows = (context: BenchContext): Promise<Row[]> => compare(context, KILLED, [true]);
-
-/** The shapes that are about overhead, in a lab with a scheduler. */
-export async function scheduledRows(context: BenchContext): Promise<Row[]> {
-  const short = await compare(context, { ...SHORT, goal: 1.1, hasScheduler: true }, [true]);
-  return [...short, ...(await compare(context, { ...ROUND, goal: 1.05, hasScheduler: true }, [true]))];
-}

@@ -23,11 +23,7 @@ interface User {
 /** Seconds of each run, by what was timed. */
 type Runs<Side extends string> = Record<Side, number[]>;
 
-export async function withUser(
-  signal: AbortSignal,
-  work: (user: User) => Promise<Row[]>,
-  hasScheduler = false,
-): Promise<Row[]> {
+export async function withUser(signal: AbortSignal, work: (user: User) => Promise<Row[]>): Promise<Row[]> {
   const python = await nativePython(signal);
   return await withDesktops(
     signal,
@@ -36,7 +32,7 @@ export async function withUser(
       const variables = { ...env, CONUN_COMMAND: at("bin", "conun"), PYTHONPATH: at("python", "src") };
       return await work({ python, folder, start: (script) => startScript(python, script, variables) });
     },
-    { machines: 2, threads: 1, hasScheduler },
+    { machines: 2, threads: 1 },
   );
 }
 

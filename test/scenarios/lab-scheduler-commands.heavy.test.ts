@@ -33,7 +33,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
   ];
 
   before(async () => {
-    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    lab = await startLab("conun network start lab --closed --trusted");
     const invitation = await lab.invite("desktops --worker --machines 2");
     const { folder: shared } = lab.computer("shared");
     writeFileSync(join(shared, "word"), "mounted\n");

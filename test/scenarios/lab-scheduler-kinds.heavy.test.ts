@@ -46,7 +46,7 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
   }
 
   before(async () => {
-    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    lab = await startLab("conun network start lab --closed --trusted");
     [ada, workers] = await Promise.all([lab.user("ada"), joinDesktops(lab)]);
     image = await testImage(lab.computer("image").folder, ["sh", "sleep"]);
     writeFileSync(join(ada.folder, "square.py"), SQUARE);

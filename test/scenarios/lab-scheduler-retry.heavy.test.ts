@@ -29,7 +29,7 @@ describeWithEngines("retrying, explaining and freeing scheduled jobs", function 
   }
 
   before(async () => {
-    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    lab = await startLab("conun network start lab --closed --trusted");
     const desktop = lab.desktop("pc1", await lab.invite("desktops --worker --machines 1"), {
       env: { CONUN_WORK_CORES: "1" },
     });

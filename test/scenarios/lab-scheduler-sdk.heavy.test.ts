@@ -26,7 +26,7 @@ describeWithEngines("the SDK and pipelines in a lab with a scheduler", function 
   const shell = (script) => ({ image: true, command: ["sh", "-c", script] });
 
   before(async () => {
-    lab = await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } });
+    lab = await startLab("conun network start lab --closed --trusted");
     const invitation = await lab.invite("desktops --worker --machines 1");
     [ada] = await Promise.all([lab.user("ada"), lab.desktop("pc1", invitation, { env: { CONUN_WORK_CORES: "1" } })]);
     image = await testImage(lab.computer("image").folder, ["sh", "cat"]);

@@ -14,7 +14,6 @@ import type { Program } from "../lib/process.ts";
 import { startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
 
-const WITH_SCHEDULER = { env: { CONUN_SCHEDULER: "1" } };
 const START = "conun network start lab --closed --trusted";
 
 const SLOW_CALLS = `import conun, time
@@ -36,7 +35,7 @@ describeWithEngines("a lab with a scheduler", function () {
   const usage = async () => JSON.parse((await laptop.run("conun network usage --output json")).out).users[0];
 
   before(async () => {
-    lab = await startLab(START, WITH_SCHEDULER);
+    lab = await startLab(START);
     ({ validator } = lab);
     const invitation = await lab.invite("desktops --worker --machines 2");
     const desktop = (name) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "1" } });
@@ -59,7 +58,7 @@ describeWithEngines("a lab with a scheduler", function () {
     const running = await python("slow.py");
     await until("a result", () => running.out.includes("1\n"), { context: () => running.log });
     await Promise.all([workers[1].end("SIGKILL"), validator.end()]);
-    validator = lab.server.start("conun network start lab --no-index", WITH_SCHEDULER);
+    validator = lab.server.start("conun network start lab --no-index");
     expect((await succeeded(running)).out).to.equal(`${[...Array(16).keys()].join("\n")}\n`);
   });
 

@@ -10,8 +10,6 @@ import type { Program } from "../lib/process.ts";
 import { ON_CONUN, postedBy, startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
 
-const WITH_SCHEDULER = { env: { CONUN_SCHEDULER: "1" } };
-
 const MIXED = `
 rule all:
     input: "joined", "threads"
@@ -96,7 +94,7 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
   }
 
   before(async () => {
-    lab = await startLab("conun network start lab --closed --trusted", WITH_SCHEDULER);
+    lab = await startLab("conun network start lab --closed --trusted");
     ({ validator } = lab);
     const invitation = await lab.invite("desktops --worker --machines 1");
     const env = { CONUN_WORK_CORES: "2", CONUN_CONTAINERS_MAX_TASK_HOURS: "5" };
@@ -149,7 +147,7 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     const run = await snakemake(sleeping(3));
     const name = await untilSubmitted(run);
     await validator.end();
-    validator = lab.server.start("conun network start lab --no-index", WITH_SCHEDULER);
+    validator = lab.server.start("conun network start lab --no-index");
     await succeeded(run);
     expect(String(read("second"))).to.equal("awake\n");
     expect(rowOf(name)).to.include({ status: "finished", tasks: 2 });

@@ -27,7 +27,7 @@ describeWithEngines("the web app of a lab with a scheduler", () => {
 
   before(async function () {
     if (!hasBrowser) return this.skip();
-    lab = opened.use(await startLab("conun network start lab --closed --trusted", { env: { CONUN_SCHEDULER: "1" } }));
+    lab = opened.use(await startLab("conun network start lab --closed --trusted"));
     const desktop = lab.desktop("elm", await lab.invite("desktops --worker --machines 1"), {
       env: { CONUN_WORK_CORES: "1" },
     });

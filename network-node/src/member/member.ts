@@ -130,10 +130,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
   const signer = lazyClient(folder);
-  const hasScheduler = process.env.CONUN_SCHEDULER === "1";
-  const scheduler = hasScheduler
-    ? new SchedulerService({ folder, access, roster, treasury: signer.connect, logger })
-    : undefined;
+  const scheduler = new SchedulerService({ folder, access, roster, treasury: signer.connect, logger });
   access.scheduler = started.use(scheduler);
   const copy = (name: string): Promise<void> => copyInPause(folder, { chain, storage, scheduler }, name);
   const monitor = await serveMonitor(folder.settings, health, copy);

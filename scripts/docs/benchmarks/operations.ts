@@ -98,7 +98,7 @@ export const OPERATIONS: Benchmarks = {
   breadth: {
     title: "The lab scheduler",
     about:
-      "Labs do not use the [scheduler](../design/scheduler.md) by default yet. The first five rows are of the scheduler alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, or sixteen threads beside HyperQueue, all on the same computer as their peer and with the image loaded. The figures are medians of three runs.",
+      "The first five rows are of the [scheduler](../design/scheduler.md) alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, all on the same computer as their peer and with the image loaded. The figures are medians of three runs.",
     labels: {
       scheduler_tasks_s: "Tasks that take no time",
       scheduler_cpu_ms: "The scheduler's CPU time for each of them",
