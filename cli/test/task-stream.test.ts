@@ -15,7 +15,7 @@ import { sendRecord } from "../../network-node/src/access/records.ts";
 import { checksKey } from "../../sdk/src/requester/children/keys.ts";
 import { OpenJobs } from "../../sdk/src/status/open-jobs.ts";
 import { Streams } from "../../sdk/src/status/streams.ts";
-import { inTrustedLab } from "../../sdk/test/support/leases.ts";
+import { inTrustedLab } from "../../sdk/test/support/trusted-lab.ts";
 import { encode, honest, numbers, poolScene, refusal } from "../../sdk/test/support/pool-scene.ts";
 import { start as startProgram } from "../../test/lib/process.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";

@@ -76,7 +76,6 @@ export const DEFERRED: readonly string[] = [
   "test/scenarios/long-tasks-budget.test.ts",
   "test/scenarios/market.test.ts",
   "test/scenarios/worker-lottery.test.ts",
-  "test/simulation/leases.test.ts",
   "test/simulation/restarts.test.ts",
   "test/simulation/streams.test.ts",
   "vm/test/built-files.test.ts",

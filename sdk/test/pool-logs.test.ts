@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
+import { claim } from "../src/index.ts";
 import { encodePiece } from "../src/logs/chunk.ts";
 import { fetchLogPage, sendLogs } from "../src/logs/http.ts";
 import { isPrivate, PrivateJob } from "../src/private/index.ts";
@@ -11,7 +12,7 @@ import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { JobReports } from "../src/status/job-reports.ts";
-import { inTrustedLab, reportLeases } from "./support/leases.ts";
+import { inTrustedLab } from "./support/trusted-lab.ts";
 import { outputWith } from "./support/outputs.ts";
 import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";
 import { containerProgram, printed } from "./support/scripted-pool.ts";
@@ -32,9 +33,9 @@ describe("the logs of a pool's job", function () {
       { offset: 0, bytes: encode(text), end: { exitCode: 0, seconds: 1, ...end } },
       cipher,
     );
-    const claim = { chainId: operator.chainId, market: operator.deployment.market, batch, slot: 0 };
+    const held = { chainId: operator.chainId, market: operator.deployment.market, batch, slot: 0 };
     const chunks = [{ task, run: "0".repeat(16), index: 0, isEnd: true, data }];
-    await sendLogs({ id: job.id, hint }, { claim, chunks }, signer);
+    await sendLogs({ id: job.id, hint }, { claim: held, chunks }, signer);
   }
 
   /** Has the holder of each task of each job log its input, which is the original task's number plus one. */
@@ -177,29 +178,17 @@ describe("the logs of a pool's job", function () {
   describe("in a trusted lab", () => {
     inTrustedLab(scene);
 
-    it("has the runs of a task that nobody has claimed", async () => {
-      const job = await post([{}, {}], 1);
-      for (const [at, { operator }] of scene.workers.slice(0, 2).entries()) {
-        await reportLeases(job, operator, [0]);
-        await write(job, operator, { task: 0, text: `run ${at}` });
-        await write(job, operator, { task: 1, text: "beyond the job" });
-      }
-      const { errors } = await refusal(write(job, scene.workers[2].operator, { task: 0, text: "not a member" }));
+    it("keeps the runs without a claim that 0.3.0 made, and counts them as discarded", async () => {
+      const job = await post([{}, {}], 2, { batchSize: 1 });
+      const [{ operator }, other] = scene.workers;
+      await claim(operator, { spec: job.spec, claims: [{ batch: 0n, slot: 0 }] });
+      await write(job, operator, { task: 1, batch: 0, text: "unclaimed" });
+      await write(job, operator, { task: 2, batch: 0, text: "beyond the job" });
+      const { errors } = await refusal(write(job, other.operator, { task: 1, text: "without any claim" }));
       expect(errors[0].code).to.equal("STORAGE_DENIED");
-      expect(await linesOf(job)).to.eql(["0 task: run 0", "0 task: run 1"]);
-    });
-
-    it("counts neither the end nor the warnings of a copy that has lost", async () => {
-      const job = await post([honest, {}], 1);
-      const [winner, loser] = scene.workers.map(({ operator }) => operator);
-      await reportLeases(job, loser, []);
-      await write(job, loser, { task: 0, text: "", end: { warnings: { missingCommand: "bc: command not found" } } });
-      expect((await run(job)).summary).to.not.have.property("logged");
-      const ends = job.logs({ text: false });
-      expect((await ends.next()).value).to.include({ operator: loser.address, isDiscarded: true });
-      await logInputs();
-      const [late] = await Array.fromAsync(ends);
-      expect(late).to.include({ operator: winner.address }).and.not.have.property("isDiscarded");
+      await job.leave();
+      expect(await linesOf(job)).to.eql(["1 task: unclaimed"]);
+      expect((await Array.fromAsync(job.logs())).at(-1)).to.include({ kind: "end", isDiscarded: true });
     });
   });
 });

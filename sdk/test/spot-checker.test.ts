@@ -37,12 +37,8 @@ describe("spot checks of long tasks", () => {
   });
 
   describe("in a trusted lab", () => {
-    let named: string[];
-    const delivered = () => job.results.map((result) => `${result.text()} ${result.check}`);
     async function startInLab(tasks, check = () => ({})) {
-      named = [];
-      const onVerdict = ({ liars }) => named.push(...liars);
-      await start({ tasks, members: [0, 1] }, () => ({ wait: true, onVerdict, ...check() }));
+      await start({ tasks, members: [0, 1] }, () => ({ wait: true, ...check() }));
       await pass(1);
     }
     const tried = (...tasks) => ({ tried: tasks.map((task) => ({ ...job.truth(task), steps: 1n, task })) });
@@ -60,63 +56,6 @@ describe("spot checks of long tasks", () => {
       expect(job.results).to.have.length(98);
       await pass(20);
       expect([job.runs.map(({ task }) => task), job.progress.isComplete]).to.deep.equal([[98], true]);
-    });
-
-    it("deliver a streamed result once, unless the trial contradicts it", async () => {
-      await startInLab(3, () => tried(0, 1));
-      job.stream(0, 0, lazy);
-      job.stream(1, 0, short);
-      job.stream(2, 0);
-      job.stream(2, 1);
-      await pass(1);
-      expect(delivered()).to.deep.equal(["right 1 recomputed", "right 2 unchecked"]);
-      for (const batch of range(3)) record(batch, 1, batch < 2 ? short : undefined);
-      await pass(2);
-      expect([job.results.length, job.texts, job.runs]).to.deep.equal([3, right(3), []]);
-    });
-
-    it("name a member that streams a wrong result and commits the right one, and believe it no longer", async () => {
-      await startInLab(2);
-      job.stream(0, 0, forged);
-      await pass(1);
-      record(0, 0);
-      await pass(25);
-      job.stream(1, 0, forged);
-      await pass(1);
-      expect([delivered(), named]).to.deep.equal([["forged unchecked", "right 0 recomputed"], [ownerOf(0)]]);
-    });
-
-    it("keep a right streamed result if the chain's is wrong", async () => {
-      await startInLab(1);
-      job.stream(0, 0);
-      await pass(1);
-      record(0, 1, forged);
-      await pass(25);
-      expect(delivered()).to.deep.equal(["right 0 unchecked", "right 0 corrected"]);
-      expect([named, job.wrong.map(({ owner }) => owner)]).to.deep.equal([[], [ownerOf(1)]]);
-    });
-
-    it("replace what a refuted member has streamed and the chain never records", async () => {
-      await startInLab(2);
-      job.stream(1, 0, forged);
-      await pass(1);
-      job.claim(0, 0);
-      job.refute(0);
-      job.isClosed = true;
-      await pass(25);
-      expect(job.texts).to.deep.equal(right(2));
-    });
-
-    it("do not take a batch for overdue because others were claimed only at their end", async () => {
-      await startInLab(2, () => ({ backup: true }));
-      job.claim(0, 0);
-      job.claim(1, 1);
-      await pass(2);
-      job.reveal(0);
-      await pass(40);
-      expect(job.runs).to.deep.equal([]);
-      await pass(40);
-      expect(job.texts).to.deep.equal(right(2));
     });
   });
 

@@ -1,4 +1,4 @@
-// What the core's routes ask of a group of services, and of a lab's mailboxes.
+// What the core's routes ask of a group of services, and of a lab's checkpoints.
 import type { Claim } from "@conun/sdk/internal/pools";
 import type { Hex } from "@conun/vm";
 import type { CID } from "multiformats/cid";
@@ -27,8 +27,7 @@ export interface ServiceGroup {
     | undefined;
 }
 
-/** The workers that run tasks without a claim on chain, and the checkpoints that they have sent. */
-export interface LeaseHolders {
-  hasWorker(jobId: string, operator: string): boolean;
+/** The checkpoints that the workers of a lab have sent. */
+export interface StoredCheckpoints {
   readonly copies: { free(owner: string, which: { readonly job: string }): Promise<number> };
 }

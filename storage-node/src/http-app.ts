@@ -9,6 +9,7 @@ import {
 } from "@conun/sdk/internal/storage";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { freeCheckpoints, listCheckpoints, sendCopyPart, takeCheckpoint, takeCopyPart } from "./checkpoints/routes.ts";
 import { sendExclusionList, takeExclusionList } from "./exclusion-routes.ts";
 import {
   checkRoom,
@@ -39,22 +40,6 @@ import {
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { LogRoutes } from "./log-routes.ts";
-import {
-  freeCheckpoints,
-  listCheckpoints,
-  sendCopyPart,
-  takeCheckpoint,
-  takeCopyPart,
-} from "./mailbox/checkpoint-routes.ts";
-import {
-  describeInbox,
-  exchangeLeases,
-  listLeases,
-  sendMessages,
-  sendResults,
-  takeClosing,
-  takeMessage,
-} from "./mailbox/routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
@@ -79,7 +64,6 @@ const ROUTES_HINT = "See docs/reference/storage.md for the requests of a storage
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
   const holds = admit(REQUESTS.holds);
-  const leases = admit(REQUESTS.leases);
   const holders = new Holders();
   const stops = new StopRequests();
   const logs = new LogRoutes();
@@ -118,18 +102,11 @@ export function createApp(): Hono<Env> {
     .put("/v0/exclusions/:rest{.*}", admit(REQUESTS.exclusions), takeExclusionList)
     .get("/v0/logs/:rest{.*}", noHead, admit(REQUESTS.logReads), (c) => logs.send(c))
     .post("/v0/logs/:rest{.*}", admit(REQUESTS.logUploads), (c) => logs.take(c))
-    .get("/v0/mailbox/:rest/leases", noHead, listLeases)
-    .post("/v0/mailbox/:rest/leases", sameProtocol, leases, exchangeLeases)
-    .get("/v0/mailbox/:rest/results", noHead, admit(REQUESTS.streams), sendResults)
-    .post("/v0/mailbox/:rest/closing", leases, takeClosing)
-    .get("/v0/mailbox/:rest/messages", noHead, sameProtocol, admit(REQUESTS.streams), sendMessages)
-    .post("/v0/mailbox/:rest/messages", sameProtocol, admit(REQUESTS.leases), takeMessage)
-    .get("/v0/mailbox/:rest/inbox", noHead, leases, describeInbox)
-    .put("/v0/mailbox/:rest/copies/*", admit(REQUESTS.uploads), takeCopyPart)
-    .get("/v0/mailbox/:rest/copies/*", noHead, files, sendCopyPart)
-    .post("/v0/mailbox/:rest/checkpoints/*", holds, takeCheckpoint)
-    .get("/v0/mailbox/:rest/checkpoints/*", noHead, leases, listCheckpoints)
-    .delete("/v0/mailbox/:rest/checkpoints/*", holds, freeCheckpoints)
+    .put("/v0/tasks/:rest/copies/*", admit(REQUESTS.uploads), takeCopyPart)
+    .get("/v0/tasks/:rest/copies/*", noHead, files, sendCopyPart)
+    .post("/v0/tasks/:rest/checkpoints/*", holds, takeCheckpoint)
+    .get("/v0/tasks/:rest/checkpoints/*", noHead, blocks, listCheckpoints)
+    .delete("/v0/tasks/:rest/checkpoints/*", holds, freeCheckpoints)
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)
@@ -173,7 +150,7 @@ function isOwnPage(origin: string, c: Context<Env>): boolean {
   return LOCAL_ORIGIN.test(origin) || optionsOf(c).group?.servesOrigin(origin) === true;
 }
 
-/** For the routes that hand out work, and those between members. No duty of a staked worker may need one of them. */
+/** For the routes between members. No duty of a staked worker may need one of them. */
 const sameProtocol: MiddlewareHandler<Env> = (c, next) => {
   const mismatch = protocolMismatch(c.req.header(PROTOCOL_HEADER), {
     own: "the storage service",

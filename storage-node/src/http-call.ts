@@ -15,7 +15,7 @@ import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";
 import type { AnnouncementBook } from "./announcement-book.ts";
-import type { LeaseHolders, ServiceGroup } from "./group-interface.ts";
+import type { ServiceGroup, StoredCheckpoints } from "./group-interface.ts";
 import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
@@ -42,8 +42,8 @@ export interface RouteParts {
   readonly announcements: AnnouncementBook;
   /** Undefined where the service cannot ask the chain who may write logs. */
   readonly logs: { readonly book: LogBook; readonly lookup: AssignmentLookup } | undefined;
-  /** Undefined where the service cannot ask the chain who may lease. */
-  readonly mailboxes: LeaseHolders | undefined;
+  /** Undefined where the service cannot ask the chain who may store checkpoints. */
+  readonly checkpoints: StoredCheckpoints | undefined;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
   /** Undefined where the service drives no long runs. */

@@ -23,8 +23,6 @@ export const REQUESTS = {
   exclusions: { client: 2, total: 8 },
   logUploads: { client: 4, total: 16 },
   logReads: { client: 8, total: 32 },
-  leases: { client: 16, total: 64 },
-  streams: { client: 128, total: 1024 },
   group: { client: 16, total: 64 },
 } as const;
 const CONNECTIONS: GateLimits = { client: 1024, total: 4096 };

@@ -1,12 +1,12 @@
+import type { Checkpoints } from "./checkpoints/checkpoints.ts";
 import type { ExclusionLists } from "./exclusion-lists.ts";
 import type { Group } from "./group/group.ts";
 import type { Call, RouteParts } from "./http-call.ts";
-import type { Mailboxes } from "./mailbox/mailboxes.ts";
 
 /** What the routes of the core and of the extensions work with. */
 export interface HttpServerOptions extends RouteParts {
   readonly exclusions: ExclusionLists;
-  readonly mailboxes: Mailboxes | undefined;
+  readonly checkpoints: Checkpoints | undefined;
   readonly group: Group | undefined;
 }
 

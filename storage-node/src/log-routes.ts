@@ -10,7 +10,7 @@ import { jobOf, whole } from "./job-routes.ts";
 const RATE = { uploads: 256, periodMs: 5_000 } as const;
 const CHAIN_TIMEOUT_MS = 10_000;
 
-/** `/v0/logs/JOB`: the standard error of a job's tasks, from the operators that have claimed or leased a batch of it. */
+/** `/v0/logs/JOB`: the standard error of a job's tasks, from the operators that have claimed a batch of it. */
 export class LogRoutes {
   #period = { endsAt: 0, uploads: new Map<string, number>() };
 
@@ -24,7 +24,6 @@ export class LogRoutes {
     const isAllowed =
       signer !== undefined &&
       (book.hasWriter(jobId, signer) ||
-        c.env.mailboxes?.hasWorker(jobId, signer) ||
         (claim !== null && signer === (await holderOf(lookup, jobId, claim, c.env.signal))));
     if (!isAllowed) {
       const slot = claim === null ? "any slot" : `slot ${claim.slot} of batch ${claim.batch}`;

@@ -14,6 +14,8 @@ import {
 } from "@conun/sdk/internal/storage";
 import type { Hex } from "@conun/vm";
 import { AnnouncementBook } from "./announcement-book.ts";
+import { Checkpoints } from "./checkpoints/checkpoints.ts";
+import { CheckpointCopies } from "./checkpoints/copies.ts";
 import { ExclusionLists } from "./exclusion-lists.ts";
 import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
@@ -26,8 +28,6 @@ import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
 import { openDatabase } from "./ledger.ts";
 import { LoadBook } from "./load-book.ts";
-import { CheckpointCopies } from "./mailbox/checkpoint-copies.ts";
-import { Mailboxes } from "./mailbox/mailboxes.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { Relay } from "./relay.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
@@ -153,7 +153,7 @@ class Service implements StorageService {
         announcements: new AnnouncementBook(now),
         exclusions,
         logs: this.#openLogs(),
-        mailboxes: await this.#openMailboxes(),
+        checkpoints: await this.#openCheckpoints(),
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         relay,
         group,
@@ -208,12 +208,12 @@ class Service implements StorageService {
     return lookup && { book: this.#logs, lookup };
   }
 
-  async #openMailboxes(): Promise<Mailboxes | undefined> {
+  async #openCheckpoints(): Promise<Checkpoints | undefined> {
     const { dataDir, group, now = Date.now } = this.#options;
     if (this.#chain === undefined) return undefined;
     const copies = new CheckpointCopies(dataDir, this.#node.jobFiles, now);
     await copies.load();
-    return new Mailboxes(this.#chain, () => group?.isOpenNetwork?.() !== true, copies);
+    return new Checkpoints(this.#chain, () => group?.isOpenNetwork?.() !== true, copies);
   }
 
   #createRelay(): Relay | undefined {

@@ -67,8 +67,7 @@ function death(moment: string, fault: Setting["fault"], reach: (cell: Cell) => P
       await cell.timed("from the death to the results", cell.expectRightResults());
       await cell.expectSettled(honest);
       const lost = (await cell.books.attempts(faulty)).filter(({ resultRoot }) => resultRoot === undefined);
-      const wasLeased = cell.network.trustedLab !== undefined && fault === "stalls";
-      expect(lost.length > 0, "the chain has unfinished batches").to.equal(!wasLeased);
+      expect(lost, "the chain's unfinished batches").not.to.be.empty;
       expect(
         lost.filter(({ earned }) => earned),
         "paid although unfinished",

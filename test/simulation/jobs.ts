@@ -61,10 +61,10 @@ export function commandOf({ kind, sizes }: JobPlan, user: User, name: string): J
     case "quorum":
       return primes("--votes", "--replicas", "2");
     case "waiting":
-    case "leased": {
+    case "private waiting": {
       const inputs = sizes.map((size, task) => inputOf(`${name}-${task}`, Math.ceil(size * LONGEST_WAIT_MS)));
       const expected = sizes.map((_, task) => outputOf(`${name}-${task}`));
-      const flags = kind === "leased" ? PRIVATE : [];
+      const flags = kind === "private waiting" ? PRIVATE : [];
       return { args: ["job", "map", PRIMES, folderOf(inputs), ...flags], expected, read: asText };
     }
     case "long": {

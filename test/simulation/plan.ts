@@ -1,6 +1,5 @@
 // What a seed chooses: workers, jobs and faults. A plan is plain data, and a failure's trace contains it.
 import { seeded } from "../../worker-node/test/lib/seeded.ts";
-import { MAILBOX_EVENTS } from "./mailbox-tap.ts";
 
 export const JOB_KINDS = ["short", "waiting", "long", "private", "pipeline", "quorum"] as const;
 export const MISBEHAVIOURS = ["forges", "forges-some", "lies", "never-reveals"] as const;
@@ -25,15 +24,13 @@ const TRIGGERS = [
 /** From here on, every third seed is a trusted lab. Tests rely on the plans of lower seeds. */
 const TRUSTED_FROM = 10_000;
 
-type Trigger = (typeof TRIGGERS | typeof MAILBOX_EVENTS)[number];
+type Trigger = (typeof TRIGGERS)[number];
 
 export interface WorkerPlan {
   readonly name: string;
   readonly cores: number;
   /** Times as long as an ordinary machine takes. */
   readonly slowness: number;
-  /** It does not read the directory, and so claims its batches instead of leasing them. */
-  readonly ignoresTrust?: boolean;
   readonly misbehaviour?: (typeof MISBEHAVIOURS)[number];
   /** Lines of its configuration's `containers` table, which then allows all users. */
   readonly containers?: readonly string[];
@@ -42,8 +39,7 @@ export interface WorkerPlan {
 export interface JobPlan {
   /** The name of its requester. */
   readonly user: string;
-  /** A leased job is a private one of waiting tasks, in a trusted lab. */
-  readonly kind: (typeof JOB_KINDS)[number] | "leased";
+  readonly kind: (typeof JOB_KINDS)[number] | "private waiting";
   /** For each task, a number from 0 to 1 that decides its input. */
   readonly sizes: readonly number[];
   readonly startsAfterMs: number;
@@ -103,22 +99,17 @@ function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean
   // A liar answers challenges, and only a real program can be bisected.
   const hasLiar = workers.some(({ misbehaviour }) => misbehaviour === "lies");
   const kinds = hasLiar ? JOB_KINDS.filter((kind) => kind !== "waiting") : [...JOB_KINDS, "waiting" as const];
-  const leased = isPublic ? (hasLiar ? "short" : "waiting") : "leased";
+  const inLab = isPublic ? (hasLiar ? "short" : "waiting") : "private waiting";
   return dice.list(1, 2, (index) => {
-    const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? leased : dice.pick(kinds);
+    const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? inLab : dice.pick(kinds);
     const checks = dice.pick([[], [], [], ["--check", "1"], ["--check", "0"]]);
     const flags = kind === "pipeline" ? ["--final"] : [...checks, ...dice.pick([["--final"], []])];
-    const sizes = dice.list(1, { long: 2, leased: 20 }[kind] ?? 8, dice.next);
+    const sizes = dice.list(1, { long: 2, "private waiting": 20 }[kind] ?? 8, dice.next);
     return { user: `user${index + 1}`, kind, sizes, startsAfterMs: index * dice.between(0, 10_000), flags };
   });
 }
 
-function planFault(
-  dice: Dice,
-  workers: readonly WorkerPlan[],
-  jobs: readonly JobPlan[],
-  hasLeases: boolean,
-): FaultPlan {
+function planFault(dice: Dice, workers: readonly WorkerPlan[], jobs: readonly JobPlan[]): FaultPlan {
   const kind = dice.pick(FAULT_KINDS);
   const [machines, users] = [workers.map(({ name }) => name), jobs.map(({ user }) => user)];
   const targets = {
@@ -133,7 +124,7 @@ function planFault(
   const target = dice.pick(targets[kind]);
   const hasForger = workers.some(({ misbehaviour }) => misbehaviour !== undefined && misbehaviour !== "never-reveals");
   const onChain = TRIGGERS.filter((one) => hasForger || one !== "ResultContested");
-  const event = dice.pick<Trigger>(hasLeases && dice.chance(0.6) ? MAILBOX_EVENTS : onChain);
+  const event = dice.pick(onChain);
   const count = event === "JobPosted" ? 1 : dice.pick([1, 1, 2, 3]);
   // Two honest workers remain, which a quorum and the confirmation of a segment need.
   const isForEver = kind === "kill worker" && !["honest1", "honest2"].includes(target) && dice.chance(0.6);
@@ -151,7 +142,7 @@ export function planOf(seed: number): Plan {
   const workers = planWorkers(dice);
   const isTrusted = seed >= TRUSTED_FROM && seed % 3 === 0;
   const jobs = planJobs(dice, workers, isTrusted, seed % 2 === 1);
-  const faults = dice.list(1, 4, () => planFault(dice, workers, jobs, isTrusted));
+  const faults = dice.list(1, 4, () => planFault(dice, workers, jobs));
   return { seed, hasInstantBlocks: dice.chance(0.25), isTrusted, workers, jobs, faults };
 }
 

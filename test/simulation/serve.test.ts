@@ -7,7 +7,7 @@ import { PRIMES } from "../lib/default-market.ts";
 import type { SimulatedProcess } from "../lib/simulation/process.ts";
 import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
 import { until } from "../lib/until.ts";
-import { LeaseLab, WRONG_OUTPUT } from "./lease-lab.ts";
+import { MarketLab } from "./market-lab.ts";
 import { nothingHasCrashed } from "./rules.ts";
 
 /** With these, no task is measured on the requester's machine. */
@@ -18,7 +18,7 @@ const PLANNED = [
 
 describe("conun job serve", function () {
   this.timeout(300_000);
-  const lab = new LeaseLab();
+  const lab = new MarketLab();
   let requests = 0;
 
   function serve() {
@@ -57,25 +57,20 @@ describe("conun job serve", function () {
     lab.world.market.remove();
   });
 
-  it("delivers an unchecked result before the chain has it, and cancels the rest when its input closes", async () => {
+  it("delivers results, and cancels the rest when its input closes", async () => {
     const { program, input, request } = serve();
     const [quick, checked, mistyped] = [request(10), request(10, "--check=1"), request(1, "--typo")];
     expect((await mistyped.reaches("failed")).message).to.contain("--typo");
     await Promise.all([untilRunning(2), quick.reaches("posted"), checked.reaches("posted")]);
     const endless = request(90);
     await endless.reaches("posted");
-    await lab.withoutBlocks(async () => {
-      await quick.reaches("delivered");
-      await sleep(5_000);
-      expect(quick.output()).to.equal(quick.expected);
-      expect([quick.find("confirmed"), checked.find("delivered")]).to.deep.equal([undefined, undefined]);
-    });
-    await Promise.all([quick.reaches("confirmed"), untilRunning(1)]);
+    await Promise.all([quick.reaches("confirmed"), checked.reaches("confirmed")]);
+    expect(quick.output()).to.equal(quick.expected);
+    await untilRunning(1);
     input.end();
     expect(await program.ended, program.log).to.equal(0);
     await untilRunning(0);
-    const streamed = lab.world.traffic.mailbox.events.filter(({ name }) => name === "ResultStreamed");
-    expect(streamed.map(({ jobId }) => jobId)).not.to.include(endless.find("posted").jobId);
+    expect(endless.find("confirmed")).to.equal(undefined);
   });
 
   it("survives an outage, and ends when its idle stream is cancelled", async () => {
@@ -88,20 +83,6 @@ describe("conun job serve", function () {
     expect(await user.conun("job", "cancel", jobId, "--yes").ended).to.equal(0);
     expect(await program.ended).not.to.equal(0);
     expect(program.log).to.contain("was cancelled");
-  });
-
-  it("fails if the chain records another result than the delivered one", async () => {
-    const { program, request } = serve();
-    lab.isMiscomputing = true;
-    const job = request(5);
-    await lab.killAfterStreaming("bob");
-    await job.reaches("delivered");
-    lab.isMiscomputing = false;
-    await lab.staff("bob");
-    await until("its end", () => !program.isAlive || job.find("confirmed"));
-    expect(program.log).to.contain("RESULTS_UNVERIFIED");
-    expect(program.out).to.contain("committed a different one");
-    expect([job.output(), job.find("confirmed")]).to.deep.equal([WRONG_OUTPUT, undefined]);
   });
 
   it("follows running jobs in turns, but a finished one at once and an arriving one to its end", async () => {

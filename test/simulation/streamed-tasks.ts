@@ -1,10 +1,13 @@
 // One task stream of a trusted lab, as its requester, the machines and the chain see it.
-import { setTimeout as sleep } from "node:timers/promises";
 import type { StreamResult } from "@conun/sdk/internal/node";
 import type { Conun, StreamOptions, TaskStream } from "@conun/sdk/node";
 import { expect } from "chai";
 import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
-import type { TaskStart } from "./leased-job.ts";
+
+export interface TaskStart {
+  readonly worker: string;
+  readonly name: string;
+}
 
 interface Parts {
   readonly conun: Conun;
@@ -26,7 +29,7 @@ export class StreamedTasks {
     this.#parts = parts;
   }
 
-  /** Runs the first task, which is an ordinary job, and gives the workers time to join. */
+  /** Runs the first task. */
   async open(program: Uint8Array, options: StreamOptions): Promise<void> {
     this.stream = await this.#parts.conun.stream(program, {
       ...options,
@@ -35,7 +38,6 @@ export class StreamedTasks {
       onReplaced: (result) => this.replaced.push(result),
     });
     await this.round(1, 3);
-    await sleep(3_000);
   }
 
   /** The worker of each start of a task. */
@@ -56,7 +58,7 @@ export class StreamedTasks {
   }
 
   /** Closes the stream. Each task must be in exactly one job, whose batches all have a result. */
-  async expectOnce({ repeats = 0, tasks = this.names.length, replaced = 0 } = {}) {
+  async expectOnce({ repeats = 0, tasks = this.names.length } = {}) {
     const { jobs, cost, assurance, audits } = await this.stream.close();
     const states = await Promise.all(jobs.map(async (id) => (await this.#parts.conun.attach(id)).state()));
     const recorded = states.flatMap(({ batches }) => [...batches.values()]).filter(({ status }) => status !== "open");
@@ -66,7 +68,7 @@ export class StreamedTasks {
       tasks,
     ]);
     expect(this.starts, "starts").to.have.length.within(tasks, tasks + repeats);
-    expect(this.replaced, "replaced").to.have.length(replaced);
+    expect(this.replaced, "replaced").to.be.empty;
     return { states, cost, assurance, audits };
   }
 

@@ -3,7 +3,6 @@ import { DIRECTORY_PATH, type Directory } from "../../sdk/src/access/directory.t
 import type { Program } from "../lib/process.ts";
 import { currentProcess, whenScheduled } from "../lib/simulation/process.ts";
 import { RpcEndpoint } from "../lib/simulation/rpc-endpoint.ts";
-import { MailboxTap } from "./mailbox-tap.ts";
 
 type Service = "chain" | "storage";
 
@@ -15,7 +14,6 @@ export class Traffic {
   intercept: Interceptor = (_service, _kind, send) => send();
   /** What the chain's addresses serve to those with an invitation. */
   directory: Directory | undefined;
-  readonly mailbox = new MailboxTap();
   readonly #reached = { chain: new WeakSet<Program>(), storage: new WeakSet<Program>() };
   readonly #fetch = globalThis.fetch;
 
@@ -24,9 +22,7 @@ export class Traffic {
       const { origin, pathname } = new URL(String(url));
       const kind = `${init?.method ?? "GET"} ${pathname.replace(/\w{40,}/g, "*")}`;
       if (pathname === DIRECTORY_PATH) return this.#pass("chain", kind, () => this.#directoryAt(origin));
-      if (kind !== "POST /v0/mailbox/*/leases") return this.#pass("storage", kind, () => this.#fetch(url, init));
-      const send = (body: string) => this.#pass("storage", kind, () => this.#fetch(url, { ...init, body }));
-      return this.mailbox.pass(pathname.split("/")[3], String(init.body), send);
+      return this.#pass("storage", kind, () => this.#fetch(url, init));
     };
   }
 

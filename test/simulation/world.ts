@@ -77,9 +77,9 @@ export class World {
     void this.#traceEvents().catch(() => undefined);
   }
 
-  /** How many events of this name the market or the mailboxes have had. */
+  /** How many events of this name the market has had. */
   countOf(event: string): number {
-    return [...this.log.events, ...this.traffic.mailbox.events].filter(({ name }) => name === event).length;
+    return this.log.events.filter(({ name }) => name === event).length;
   }
 
   nameOf(address: string): string {
@@ -103,7 +103,7 @@ export class World {
     await this.market.stop();
   }
 
-  async #connect(name: string, ignoresTrust = false): Promise<string> {
+  async #connect(name: string): Promise<string> {
     const chain = RpcEndpoint.at(this.market.node.url);
     const endpoint = await RpcEndpoint.open((body) => {
       if (body.includes("eth_sendRawTransaction")) this.pace.noteActivity();
@@ -112,29 +112,22 @@ export class World {
       return this.traffic.toChain(body, () => server.answer(body));
     });
     this.endpoints.set(name, endpoint);
-    return this.plan.isTrusted && !ignoresTrust ? invitationAt(endpoint.url) : endpoint.url;
+    return this.plan.isTrusted ? invitationAt(endpoint.url) : endpoint.url;
   }
 
   /** The directory never changes in a run, so the gate is asked only once. */
   async #declareTrust(): Promise<void> {
-    const { pace, traffic } = this;
     const lab = await openTrustedLab(this.market.node, this.observer.client);
     this.#lab = lab;
     await lab.adoptPool(POOL);
-    traffic.directory = await lab.directory();
-    // A leased batch sends no transaction while it runs, and long strides would make its lease lapse.
-    traffic.mailbox.onRenewal = () => pace.noteActivity();
-    traffic.mailbox.onEvent = ({ name, jobId, batch, worker }) => {
-      pace.noteActivity();
-      this.note(`mailbox: ${name} ${jobId.slice(0, 10)}/${batch} ${worker}`);
-    };
+    this.traffic.directory = await lab.directory();
   }
 
-  async #hire({ name, cores, ignoresTrust, misbehaviour: fault, containers }: WorkerPlan): Promise<void> {
+  async #hire({ name, cores, misbehaviour: fault, containers }: WorkerPlan): Promise<void> {
     const requesters = JSON.stringify([...this.users.values()].map(({ key }) => key.address));
     const allowed = containers && { containers: [...containers, `requesters = ${requesters}`] };
     const config = { work: [`cores = ${cores}`], ...allowed };
-    const rpc = await this.#connect(name, ignoresTrust);
+    const rpc = await this.#connect(name);
     const worker = await this.market.hire({ name, fault, rpc, proofs: STAKE, config });
     await addPoolMember(this.observer.client, { pool: POOL, owner: worker.owner });
     this.workers.set(name, worker);

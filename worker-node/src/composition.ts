@@ -3,7 +3,6 @@ import { ProtocolWatch } from "./services/work/protocol-watch.ts";
 import "@conun/sdk/economy";
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
-import { sealedTasksIn } from "@conun/sdk/internal/pools";
 import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
 import { BatchReader } from "./chain/batch-reader.ts";
@@ -37,7 +36,7 @@ import { StorageClients } from "./runtime/storage.ts";
 import { ProgramSharing } from "./runtime/storage-sharing.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
 import { BlockMaker } from "./services/block-maker.ts";
-import { isBusy } from "./services/busy.ts";
+import { isBusy, marketLacksRoom } from "./services/busy.ts";
 import { Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Costs } from "./services/costs.ts";
@@ -68,9 +67,6 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { JobUsers } from "./services/job-users.ts";
-import { isLeasable } from "./services/leases/leasable.ts";
-import { LeaseChoice } from "./services/leases/lease-choice.ts";
-import { Leases } from "./services/leases/leases.ts";
 import { TaskLogs } from "./services/logs/task-logs.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
@@ -92,8 +88,6 @@ import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
 import { StopCost } from "./services/status/stop-cost.ts";
 import { Unopened } from "./services/status/unopened.ts";
-import { Seals } from "./services/streams/seals.ts";
-import { Streams } from "./services/streams/streams.ts";
 import { UpgradeWatch } from "./services/upgrade-watch.ts";
 import { Confirmations } from "./services/watch/confirmations.ts";
 import { Inspector } from "./services/watch/inspector.ts";
@@ -142,7 +136,7 @@ import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
 import { trustsAsInvited } from "./strategy/container-policy.ts";
 import type { CostBasis } from "./strategy/reckoning.ts";
-import { addUsage, type Usage } from "./strategy/resources.ts";
+import type { Usage } from "./strategy/resources.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
 export interface Ingredients
@@ -287,14 +281,12 @@ export function compose({
     ...shared,
     capacity,
     pace,
-    sealedTasksIn,
-    isLeasable: (job) => isLeasable(job, shared),
   });
   const shares = new FairShares({ ...shared, capacity, preparer });
-  const unsealed = (): Usage => addUsage(streams.usage, schedulerNode.usage);
+  const scheduled = (): Usage => schedulerNode.usage;
   const reservations = new Reservations({
     ...shared,
-    unsealed,
+    scheduled,
     capacity: () => containers.available,
     preparer,
     shares,
@@ -315,16 +307,14 @@ export function compose({
   const handOver: HandOver = new HandOver({
     ...{ ...shared, loop },
     saveTasks: (signal) => checkpoints.saveAll(signal),
-    releaseLeases: (signal) => leases.release(signal),
-    isPublishing: () => duties.active || streams.isBusy,
+    isPublishing: () => duties.active,
   });
   const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing || handOver.isSuspending;
-  const checkpoints = new Checkpoints({ ...shared, containers, hasAny: (job) => leases.hasCheckpoints(job) });
-  const leases: Leases = new Leases({ ...shared, checkpoints, isStopping });
+  const checkpoints = new Checkpoints({ ...shared, containers });
   const pseudonyms = publicFleet && openPseudonyms(shared, operator, publicFleet);
   const labels = pseudonyms?.labels;
   const runner = new BatchRunner({
-    ...{ ...shared, checkpoints, doubts, labels, leases, preparer, taskLogs },
+    ...{ ...shared, checkpoints, doubts, labels, preparer, taskLogs },
     withOutputFiles: (task, draft) => withOutputFiles(task, draft, shared),
   });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
@@ -332,7 +322,7 @@ export function compose({
   const profit = new Profit({ ...shared, preparer });
   const publisher = new Publisher({ ...shared, labels, runner });
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
-  const committer = new Committer({ ...shared, deliveries, doubts, leases, preparer, profit, publisher, retries });
+  const committer = new Committer({ ...shared, deliveries, doubts, preparer, profit, publisher, retries });
   const protocols = new ProtocolWatch(shared);
   const jobs = new JobChoice({
     ...shared,
@@ -353,24 +343,11 @@ export function compose({
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
     ownWork,
-    leases,
-    leaseChoice: new LeaseChoice(shared),
     turns: new SegmentTurns({ ...shared, announcements, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
-  const lateClaims = new LateClaims({ ...shared, batches, claims, committer, leases, preparer, profit });
-  const seals = new Seals({ ...shared, batches, leases, runner });
-  const streams: Streams = new Streams({
-    ...shared,
-    handOver,
-    isStopping,
-    jobs,
-    leases,
-    reservations,
-    seals,
-    soundness,
-  });
-  const isHeldBack = (): boolean => isStopping() || leases.isContended;
+  const lateClaims = new LateClaims({ ...shared, batches, claims, committer, preparer, profit });
+  const isHeldBack = (): boolean => isStopping() || marketLacksRoom(shared);
   const schedulerNode: SchedulerNode = new SchedulerNode({
     ...shared,
     checkpoints,
@@ -382,7 +359,6 @@ export function compose({
   const producer = new Producer({
     ...shared,
     announcements,
-    seals,
     jobs,
     batches,
     shares,
@@ -459,7 +435,7 @@ export function compose({
     disk,
     containers,
     preparer,
-    unsealed,
+    scheduled,
     isDraining: () => isStopping() || shared.directory.machine?.isDraining === true,
     isLocal: modules.isLocal === true,
   });
@@ -500,13 +476,10 @@ export function compose({
         jobKeeper,
         windDown,
         shares,
-        streams,
         schedulerNode,
         producer,
         checkpoints,
         handOver,
-        leases,
-        lateClaims,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
@@ -544,8 +517,6 @@ export function compose({
     budget,
     reporter,
     checkpoints,
-    leases,
-    streams,
     schedulerNode,
     taskLogs,
     heartbeats,

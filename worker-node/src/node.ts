@@ -154,14 +154,13 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     ownGate.stop();
     for (const draft of drafts.all) draft.abort.abort(signal.reason);
     await loop.stop();
-    stopped.streams.stop();
     await stopped.schedulerNode.stop();
     await fleet?.hub.stop();
     await publicPort?.stop();
     await disputes.stop();
     await follower.stop();
     await Promise.all([pool.stop(), traces.stop(), stopped.containers.stop()]);
-    await Promise.all([stopped.taskLogs.stop(), stopped.leases.stop()]);
+    await stopped.taskLogs.stop();
     await Promise.all([storages.stop(), stopped.keepAwake?.stop()]);
     await client.close();
     // A start that did not get so far knows nothing of what is open: what the last run wrote stays.
@@ -192,7 +191,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const drain = async (seconds = DRAIN_SECONDS): Promise<void> => {
     if (parts?.reporter.state === "working") {
-      const { checkpoints, duties, loop, producer, reporter, schedulerNode, streams, windDown } = parts;
+      const { checkpoints, duties, loop, producer, reporter, schedulerNode, windDown } = parts;
       reporter.state = "draining";
       const until = steadyNow() + seconds * 1000;
       const left = () => (until - steadyNow()) / 1000;
@@ -204,7 +203,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
         producer.drain();
         // The second half of the time is for releases and reveals.
         windDown.handBack(left() - seconds / 2, left());
-        const isComputing = producer.unfinished || streams.hasUnsealed || schedulerNode.isBusy;
+        const isComputing = producer.unfinished || schedulerNode.isBusy;
         if (isComputing || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
         loop.wake();
         await sleep(50, undefined, { signal }).catch(() => undefined);

@@ -60,6 +60,6 @@ describe("the commands of a lab's machine", () => {
 
   it("never call it safe to switch off while `finish` waits", () => {
     expect(labFinishingText({ commitments: [{ status: "revealed" }] })).to.contain("until its results are final");
-    expect(labFinishingText({ leased: 2, commitments: [] })).to.contain("finished 2 batches");
+    expect(labFinishingText({ claimed: { batches: 2 }, commitments: [] })).to.contain("finished 2 batches");
   });
 });

@@ -9,8 +9,8 @@ import type { User } from "./ledger.ts";
 import { periodOf, renewalText } from "./periods.ts";
 
 const MAX_RUN_BYTES = 16_384;
-/** These add no content: validators pin only what they or other validators already have, and logs and mailboxes have their own limits. */
-const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats", "stops", "exclusions", "logs", "mailbox", "files"];
+/** These add no content: validators pin only what they or other validators already have, and logs and checkpoints have their own limits. */
+const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats", "stops", "exclusions", "logs", "tasks", "files"];
 /** Asks whether an upload of `bytes` would be admitted. */
 const ROOM_PATH = "/storage/v0/files/room";
 /** A worker cannot claim beyond its output quota, and may upload this multiple of it for the batches that it holds. */

@@ -97,7 +97,7 @@ class Run:
         # Whether the command takes further tasks.
         self.appends = False
         # Of such a command: its further jobs, and the tasks that get no result, until the reader takes them.
-        self._sealed: list[str] = []
+        self._later_jobs: list[str] = []
         self.unserved: collections.deque[tuple[int, ConunError]] = collections.deque()
         self.is_detached = False
         self.job: str | None = None
@@ -126,7 +126,7 @@ class Run:
 
     @property
     def jobs(self) -> list[str]:
-        return [self.job, *self._sealed] if self.job else []
+        return [self.job, *self._later_jobs] if self.job else []
 
     @property
     def owns_job(self) -> bool:
@@ -401,8 +401,8 @@ class Run:
                         self._work.require_same_files()
                     self._trust(bool(event.get("pool")))
                     self._display.posted(self._progress, job)
-                case {"event": "sealed", "jobId": job}:
-                    self._sealed.append(job)
+                case {"event": "appended", "jobId": job}:
+                    self._later_jobs.append(job)
                 case {"event": "failed", "index": index, "error": error}:
                     self.unserved.append((index, error_of(error)))
                     self._expect_no_result(index)

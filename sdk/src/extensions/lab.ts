@@ -3,8 +3,7 @@ import type { Client } from "../client/client.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import type { Address, JobId } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
-import type { CloseOptions } from "../requester/settle/close-options.ts";
-import type { StreamedBatch, TrustedLab } from "../requester/track/trusted-lab.ts";
+import type { TrustedLab } from "../requester/track/trusted-lab.ts";
 import type { JobView } from "../requester/types/job-view.ts";
 import type { ResultsOptions } from "../requester/types/results-options.ts";
 
@@ -27,23 +26,10 @@ export interface Lab {
   /** The largest budget that the user's quota allows now. */
   availableQuota(client: Client, signal: Signal): Promise<bigint | undefined>;
 
-  /** Whether workers may run a job's batches before they claim them on chain. */
-  mayBeLeased(client: Client, spec: JobSpec): Promise<boolean>;
-  leasedBatches(client: Client, state: JobState, signal?: Signal): Promise<readonly bigint[]>;
-  leasedTasks(client: Client, state: JobState, signal: Signal): Promise<number>;
-  /** As `leasedBatches`, for each poll of one job. */
-  watchLeases(client: Client): (state: JobState) => Promise<readonly bigint[]>;
-  /** Lets workers claim their leased batches. @returns The state in which to close the job. */
-  awaitClaims(client: Client, read: () => Promise<JobState>, options: CloseOptions): Promise<JobState>;
-
+  /** Whether a job follows the rules of a trusted lab. */
+  isTrusted(client: Client, spec: JobSpec): Promise<boolean>;
   /** Undefined if the job's results must be checked as those of strangers. */
   trustFor(job: JobView, options: ResultsOptions): Promise<TrustedLab | undefined>;
-  /** The results that a pool's machines send before the chain has them. Ends only with the signal's reason. */
-  receiveResults(
-    job: ClientJob & Pick<JobView, "hint">,
-    pool: number,
-    signal: AbortSignal,
-  ): AsyncGenerator<StreamedBatch, never, undefined>;
 
   /** For each poll of a job: calls `cancel` once the administrator has stopped it. */
   cancelIfStopped(job: ClientJob, cancel: () => Promise<{ readonly unstopped?: number | undefined }>): Promise<void>;

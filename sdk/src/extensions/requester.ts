@@ -1,11 +1,8 @@
 // The requester's composition root. The SDK's functions take only a client, so no caller can pass the extensions in.
 import { availableQuota } from "../access/allowance.ts";
 import { formerOwnersOf } from "../pools/network-pool.ts";
-import { trustedLabOf } from "../requester/results/trusted-lab.ts";
+import { isInTrustedLab, trustedLabOf } from "../requester/results/trusted-lab.ts";
 import { cancelIfStopped } from "../requester/settle/administrator-stop.ts";
-import { awaitClaims } from "../requester/settle/await-claims.ts";
-import { leasedBatches, leasedTasks, mayBeLeased, watchLeases } from "../requester/track/leases.ts";
-import { receiveResults } from "../requester/track/receive.ts";
 import { readNames } from "../status/names.ts";
 import type { Lab } from "./lab.ts";
 
@@ -15,12 +12,7 @@ export const lab: Lab = {
   names: readNames,
   formerOwners: formerOwnersOf,
   availableQuota,
-  mayBeLeased,
-  leasedBatches,
-  leasedTasks,
-  watchLeases,
-  awaitClaims,
+  isTrusted: isInTrustedLab,
   trustFor: trustedLabOf,
-  receiveResults,
   cancelIfStopped,
 };

@@ -24,6 +24,17 @@ export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../
 export { JOIN_METHOD, STOP_METHOD } from "../access/methods.ts";
 export { IDS_PER_STOP, STOPPED_SECONDS, sendStopOrder, stopOrdersFor } from "../access/stop-order.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
+export { trustedPoolIn } from "../access/trust.ts";
+export {
+  CHECKPOINT_LIMITS,
+  type CheckpointRecord,
+  checkpointFreeMessage,
+  checkpointIdSchema,
+  checkpointNameSchema,
+  checkpointPartsMessage,
+  checkpointRecordSchema,
+  signerOfCheckpoint,
+} from "../checkpoints/protocol.ts";
 export { employ, raiseCap } from "../client/actions/registry/employ.ts";
 export { encodeCall } from "../client/read.ts";
 export { mapAtOnce } from "../concurrent.ts";
@@ -63,45 +74,6 @@ export {
   signerOfLogs,
 } from "../logs/http.ts";
 export { WarningScanner } from "../logs/warnings.ts";
-export { ChannelLink } from "../mailbox/channel-link.ts";
-export {
-  CHANNEL_LIMITS,
-  type ChannelReport,
-  type DirectResult,
-  type Order,
-  type Orders,
-  ordersSchema,
-  sealedTasksIn,
-} from "../mailbox/channel-protocol.ts";
-export {
-  CHECKPOINT_LIMITS,
-  type CheckpointRecord,
-  checkpointFreeMessage,
-  checkpointIdSchema,
-  checkpointNameSchema,
-  checkpointPartsMessage,
-  checkpointRecordSchema,
-  signerOfCheckpoint,
-} from "../mailbox/checkpoint-protocol.ts";
-export { askMailbox } from "../mailbox/http.ts";
-export { isStreamOpen } from "../mailbox/open-stream.ts";
-export type { JobParties } from "../mailbox/parties.ts";
-export {
-  closingMessage,
-  type HeldLease,
-  LEASE_SECONDS,
-  type LeaseAnswer,
-  type LeaseMessage,
-  type LeaseReport,
-  type LeaseRequest,
-  LONG_POLL_MS,
-  MAILBOX_LIMITS,
-  resultMessage,
-  type SignedMessage,
-  type SignedResult,
-  ticketMessage,
-} from "../mailbox/protocol.ts";
-export { trustedPoolIn } from "../mailbox/trust.ts";
 export type { EscrowEvent, EscrowRange } from "../members/escrows.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { encodeNodeLabel, nodesIn, pseudonymOf, withNodeLabel } from "../protocol/node-label.ts";
@@ -111,7 +83,7 @@ export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
 export { fetchRoom } from "../requester/submit/room.ts";
-export { channelOf, type SealedTask, streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
+export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
 export type { MemberNotice } from "../rpc/pool.ts";
 export { isInvitationRefused } from "../rpc/refusals.ts";
 export type { CheckpointRequest, CheckpointStore, LocalCheckpoint } from "../runtimes/checkpoint-store.ts";
@@ -144,4 +116,5 @@ export { escrowFor, type Room } from "../storage/service/room.ts";
 
 /** They take much of the SDK, so they are loaded on first use. */
 export const loadEscrows = (): Promise<typeof import("../members/escrows.ts")> => import("../members/escrows.ts");
-export const loadParties = (): Promise<typeof import("../mailbox/parties.ts")> => import("../mailbox/parties.ts");
+export const loadParties = (): Promise<typeof import("../checkpoints/parties.ts")> =>
+  import("../checkpoints/parties.ts");

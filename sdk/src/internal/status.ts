@@ -3,13 +3,12 @@
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
 export { findPosting, LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";
-export type { Lease } from "../mailbox/http.ts";
 export { countAudits } from "../protocol/audit-counts.ts";
 export { JobTree, STREAM_ROLES } from "../requester/children/tree.ts";
+export { isInTrustedLab } from "../requester/results/trusted-lab.ts";
 export { whyUnclaimable } from "../requester/track/explain-task.ts";
-export { leasedBatches, leasesOf, mayBeLeased } from "../requester/track/leases.ts";
 export { mayHaveSegments } from "../requester/track/outputs.ts";
-export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
+export { isAllRevealed } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
 export {
   countScheduledTasks,
@@ -39,7 +38,7 @@ export type { Cause } from "../status/runs.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
 export type { TaskTally } from "../status/tally.ts";
-export { liveClaims, liveLeases, stageText, sumCounts, taskCounts, unclaimedInHand } from "../status/tasks.ts";
+export { liveClaims, stageText, sumCounts, taskCounts, unclaimedInHand } from "../status/tasks.ts";
 export type * from "../status/types.ts";
 export { causeOfRefusal, isRoutine } from "../storage/service/waiting-causes.ts";
 export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../storage/service/worker-report.ts";

@@ -12,5 +12,5 @@ export { type CheckTally, NO_CHECKS, SAMPLE } from "../node/scheduler/spot-check
 export { type TaskTerms, termsOf } from "../node/scheduler/task-terms.ts";
 export { watchScheduledJob } from "../node/scheduler/watch-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";
-export { linkFor } from "../requester/streams/lab.ts";
+export { canAppend } from "../requester/streams/lab.ts";
 export type { StreamParts } from "../requester/streams/types.ts";

@@ -26,7 +26,6 @@ import type { Replay } from "./local/replay.ts";
 import type { LogEntry, LogOptions } from "./logs/types.ts";
 import type { JobEngine } from "./loop/engine.ts";
 import type { ClaimOptions } from "./settle/claims.ts";
-import type { CloseOptions } from "./settle/close-options.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import type { JobGuard } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
@@ -97,8 +96,7 @@ export class Job {
     this.spec = spec;
     this.hint = hint;
     this.seed = posted.seed;
-    const watchLeases = async () => (await import("./on-demand.ts")).lab.watchLeases(client);
-    this.#tracker = new JobTracker(client, posted, watchLeases, async (options) => {
+    this.#tracker = new JobTracker(client, posted, async (options) => {
       const mayBeStopped = this.#data.isRequester && hasMembers(client.deployment);
       if (!trial && !mayBeStopped) return;
       const { answeringDuring, lab } = await import("./on-demand.ts");
@@ -326,7 +324,7 @@ export class Job {
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
-  async leave({ closeOnly, ...options }: CloseOptions & { readonly closeOnly?: boolean } = {}): Promise<void> {
+  async leave({ closeOnly, ...options }: WriteOptions & { readonly closeOnly?: boolean } = {}): Promise<void> {
     if (closeOnly !== true) await (await this.#ownRun(options))?.cancel({ signal: options.signal, wait: false });
     await (await this.#engine()).settlement.close(options);
   }
@@ -341,9 +339,8 @@ export class Job {
    */
   async cancel({
     now: stops,
-    ...given
-  }: ClaimOptions & CloseOptions & { readonly now?: boolean | undefined } = {}): Promise<Cancelled> {
-    const options = { abandons: stops, ...given };
+    ...options
+  }: ClaimOptions & { readonly now?: boolean | undefined } = {}): Promise<Cancelled> {
     const { signal } = options;
     const run = await this.#ownRun(options);
     let { returned = 0n, unstopped } = (await run?.cancel({ signal, wait: false, now: stops })) ?? {};

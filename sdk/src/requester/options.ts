@@ -102,7 +102,7 @@ export interface JobOptions extends SecretOptions, Pick<CheckOptions, "tolerance
   /** @internal The task stream that the job belongs to. */
   readonly stream?: StreamLink | undefined;
   /** @internal Further fields of the job's manifest, which are encrypted if the job is private. */
-  readonly annotations?: Pick<JobAnnotations, "seed" | "rerun" | "seal"> | undefined;
+  readonly annotations?: Pick<JobAnnotations, "seed" | "rerun"> | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
   /**

@@ -9,7 +9,6 @@ import { type JobId, sameAddress } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
 import { getJobState } from "../requester/track/job-state.ts";
-import { leasesOf } from "../requester/track/leases.ts";
 import { isDone } from "../requester/track/progress.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -70,7 +69,7 @@ export class FollowedJobs {
   async runsOf(job: Followed, names: Names, now: number, signal: AbortSignal): Promise<readonly TaskRun[]> {
     if (job.final !== undefined) return job.final;
     const state = atServices(names.withStop(job.state), this.#services);
-    const runs = await job.reader.read(state, await leasesOf(this.#client, state, signal), now, signal);
+    const runs = await job.reader.read(state, now, signal);
     const isKnown = isPrivate(state.spec) || runs.every((run) => run.state !== "finished");
     if (isDone(job.state, now) && isKnown && (await this.#isOld(job.state, now))) job.final = runs;
     return runs;

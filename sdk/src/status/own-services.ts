@@ -4,6 +4,6 @@ import { buildManifestUri, parseManifestUri } from "../storage/manifest-uri.ts";
 /** A job with a hint by which only the network's services are asked, whichever another user's job names. */
 export function atServices<Job extends { readonly hint: string }>(job: Job, storage: readonly string[]): Job {
   const hint = buildManifestUri({ ...parseManifestUri(job.hint), providers: storage });
-  const [mailbox = ""] = logServicesOf(job);
-  return parseManifestUri(hint).providers.includes(mailbox) ? job : { ...job, hint };
+  const [first = ""] = logServicesOf(job);
+  return parseManifestUri(hint).providers.includes(first) ? job : { ...job, hint };
 }

@@ -4,12 +4,10 @@ import type { PostedJob } from "../client/events/jobs.ts";
 import { type BlockHead, newestBlock, requireBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
-import type { Lease } from "../mailbox/http.ts";
 import { directoryIfInvited } from "../pools/network-pool.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
-import { leasesOf } from "../requester/track/leases.ts";
 import { streamKeyOf } from "../requester/track/stream-link.ts";
 import { hasEnded, type JobQuery, type JobSummary, listScheduledJobs } from "../scheduler/job-list.ts";
 import { Families } from "./families.ts";
@@ -17,7 +15,6 @@ import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
 import { OpenJobs, openJobsBesideScheduler, READS_AT_ONCE } from "./open-jobs.ts";
-import { atServices } from "./own-services.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
 import { queuedJobOf, scheduledTasksOn } from "./scheduled-jobs.ts";
 import { Streams } from "./streams.ts";
@@ -46,7 +43,6 @@ interface Snapshot {
   readonly workers: readonly HeardWorker[];
   /** The jobs with tasks that wait or run, by the job that they belong to. An active stream may have none. */
   readonly queued: ReadonlyMap<JobId, readonly JobState[]>;
-  readonly leases: ReadonlyMap<JobId, readonly Lease[]>;
   readonly omittedJobs: number;
 }
 
@@ -68,7 +64,7 @@ export class StatusReader {
     this.#options = options;
     this.#roster = new Roster(client);
     this.#families = new Families(client, options.storage, (...accounts) => this.#names.isOneUser(...accounts));
-    this.#streams = new Streams(client, (job) => this.#atOwnServices(job));
+    this.#streams = new Streams(client);
   }
 
   read(signal?: AbortSignal): Promise<NetworkStatus> {
@@ -149,18 +145,8 @@ export class StatusReader {
     const pending = active.filter((state) => !isLeftBehind(names.withStop(state), workers, now));
     const queued = await this.#byRoot(pending, jobs, signal);
     for (const [root] of await this.#byRoot(ofStreams, jobs, signal)) queued.set(root, queued.get(root) ?? []);
-    const leases = new Map<JobId, readonly Lease[]>();
-    await mapAtOnce(READS_AT_ONCE, pending, async (state) => {
-      // A job may have a malformed hint.
-      const read = async () => leasesOf(this.#client, this.#atOwnServices(names.withStop(state)), signal);
-      leases.set(state.jobId, await read().catch(() => []));
-    });
-    this.#last = { now, names, jobs, workers, queued, leases, omittedJobs: omitted };
+    this.#last = { now, names, jobs, workers, queued, omittedJobs: omitted };
     return this.#last;
-  }
-
-  #atOwnServices<Job extends Pick<JobState, "hint">>(job: Job): Job {
-    return atServices(job, this.#options.storage);
   }
 
   #inScope({ posted }: OpenJobs): PostedJob[] {
@@ -243,8 +229,7 @@ export class StatusReader {
     const { now, names } = snapshot;
     const { jobId, spec, postedBlock } = state;
     const { pool } = decodeExtension(spec);
-    const leases = snapshot.leases.get(jobId);
-    const tasks = taskCounts(names.withStop(state), now, leases);
+    const tasks = taskCounts(names.withStop(state), now);
     const eligible = tasks.waiting === 0 ? [] : await this.#roster.workersOf(pool, names, signal);
     const workers = snapshot.workers.filter(({ operator }) => eligible.some((one) => one.operator === operator));
     const postedAt =
@@ -259,7 +244,7 @@ export class StatusReader {
       pool,
       postedAt,
       tasks,
-      machines: [...tasksInHand(state, workers, now, leases).keys()].map((operator) => names.label(operator)).sort(),
+      machines: [...tasksInHand(state, workers, now).keys()].map((operator) => names.label(operator)).sort(),
       waitingFor:
         tasks.waiting === 0
           ? []
@@ -270,10 +255,10 @@ export class StatusReader {
 }
 
 /** By operator. */
-function heldTasks(jobs: readonly QueuedJob[], { queued, leases, workers, now }: Snapshot): Map<Address, HeldTasks[]> {
+function heldTasks(jobs: readonly QueuedJob[], { queued, workers, now }: Snapshot): Map<Address, HeldTasks[]> {
   const held = new Map<Address, HeldTasks[]>();
   for (const { jobId, user } of jobs) {
-    const counts = (queued.get(jobId) ?? []).map((state) => tasksInHand(state, workers, now, leases.get(state.jobId)));
+    const counts = (queued.get(jobId) ?? []).map((state) => tasksInHand(state, workers, now));
     for (const { operator } of workers) {
       const tasks = counts.reduce((sum, byOperator) => sum + (byOperator.get(operator) ?? 0), 0);
       if (tasks > 0) held.set(operator, [...(held.get(operator) ?? []), { jobId, user, tasks }]);

@@ -4,7 +4,6 @@ import { mapAtOnce } from "../concurrent.ts";
 import { hasStoredOutput } from "../files/stored-output.ts";
 import { decodePiece, type TaskEnd } from "../logs/chunk.ts";
 import { fetchLogPage, logServicesOf } from "../logs/http.ts";
-import type { Lease } from "../mailbox/http.ts";
 import { isPrivate } from "../private/spec.ts";
 import { type Address, address, sameAddress } from "../protocol/primitives.ts";
 import { batchOf, batchRange } from "../protocol/spec.ts";
@@ -19,7 +18,7 @@ import { mayBePublicContainer } from "../runtimes/metering.ts";
 import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
 import type { Storage } from "../storage/storage.ts";
 import { READS_AT_ONCE } from "./open-jobs.ts";
-import { liveClaims, liveLeases } from "./tasks.ts";
+import { liveClaims } from "./tasks.ts";
 
 /** Batches without logs whose results one reading asks for. The others follow in later readings. */
 const LEAVES_PER_READ = 128;
@@ -80,7 +79,7 @@ export class JobRuns {
   }
 
   /** @param now Unix seconds. */
-  async read(state: JobState, leases: readonly Lease[], now: number, signal: AbortSignal): Promise<TaskRun[]> {
+  async read(state: JobState, now: number, signal: AbortSignal): Promise<TaskRun[]> {
     await this.#readLogs(signal);
     await this.#readResults(state, signal);
     const counting = new Map<number, TaskRun>();
@@ -98,11 +97,6 @@ export class JobRuns {
       for (const { operator } of author === undefined ? liveClaims(batch, now) : []) {
         add(tasksOf(batch), operator, (task) => this.#loggedEnding(task, operator));
       }
-    }
-    for (const { batch, operator, isFinished } of liveLeases(state, leases, now)) {
-      const endingOf = (task: number): Ending | undefined =>
-        isFinished ? this.#endingOf(task, operator) : this.#loggedEnding(task, operator);
-      add(tasksOf(batchRange(state.spec, batch)), operator, endingOf);
     }
     const others = [...this.#logged].flatMap(([task, runs]) => {
       const operator = counting.get(task)?.operator;
@@ -167,7 +161,7 @@ export class JobRuns {
     return runs.findLast((run) => run.state !== "interrupted" && sameAddress(run.operator, operator));
   }
 
-  #endingOf(task: number, operator: Address, candidate?: Candidate): Ending {
+  #endingOf(task: number, operator: Address, candidate: Candidate | undefined): Ending {
     const results = this.#results.get(candidate?.root ?? "");
     const result = typeof results === "object" ? results[task - Number(candidate?.batch.firstTask)] : undefined;
     return this.#loggedEnding(task, operator) ?? result ?? { state: "finished" };

@@ -2,10 +2,8 @@
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
 import type { BlockHead } from "../client/head.ts";
-import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
 import { LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";
-import { isStreamOpen } from "../mailbox/open-stream.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import type { TreeJob } from "../requester/children/tree.ts";
 import { isDone } from "../requester/track/progress.ts";
@@ -18,9 +16,6 @@ import type { QueuedJob } from "./types.ts";
 
 /** Nothing records a stream's end, so it counts as active for this long after a posting. */
 export const STREAM_ACTIVE_SECONDS = 20;
-/** Up to this time after its last posting, the mailbox is asked whether a stream is open. */
-const ASKED_SECONDS = 300;
-const STREAMS_AT_ONCE = 8;
 
 interface Reading {
   readonly now: number;
@@ -30,33 +25,21 @@ interface Reading {
 
 export class Streams {
   readonly #client: Client;
-  readonly #atOwnServices: (job: PostedJob) => PostedJob;
   /** By stream key. */
   readonly #earlier = new Map<string, readonly PostedJob[]>();
   readonly #finalCounts = new Map<JobId, QueuedJob["tasks"]>();
 
-  constructor(client: Client, atOwnServices: (job: PostedJob) => PostedJob) {
+  constructor(client: Client) {
     this.#client = client;
-    this.#atOwnServices = atOwnServices;
   }
 
   /** The postings that keep their streams in the queue. */
   async active(posted: readonly PostedJob[], head: BlockHead, signal?: AbortSignal): Promise<PostedJob[]> {
     const ofStreams = posted.filter(({ spec }) => streamKeyOf(spec) !== undefined);
     if (ofStreams.length === 0) return [];
-    const blockBefore = (seconds: number): Promise<number> =>
-      firstBlockSince(this.#client, head.timestamp - seconds, head, signal);
-    const [certain, asked] = await Promise.all([blockBefore(STREAM_ACTIVE_SECONDS), blockBefore(ASKED_SECONDS)]);
-    const recent = ofStreams.filter(({ log }) => log.blockNumber >= asked);
-    const streams = [...Map.groupBy(recent, ({ spec }) => streamKeyOf(spec)).values()];
-    const kept = await mapAtOnce(STREAMS_AT_ONCE, streams, async (jobs) => {
-      const last = jobs.at(-1) as PostedJob;
-      const isOpen = async (): Promise<boolean> => isStreamOpen(jobs.map(this.#atOwnServices), signal);
-      // A job may have a malformed hint.
-      const isActive = last.log.blockNumber >= certain || (await isOpen().catch(() => false));
-      return isActive ? [last] : [];
-    });
-    return kept.flat();
+    const since = await firstBlockSince(this.#client, head.timestamp - STREAM_ACTIVE_SECONDS, head, signal);
+    const recent = ofStreams.filter(({ log }) => log.blockNumber >= since);
+    return [...new Map(recent.map((job) => [streamKeyOf(job.spec), job])).values()];
   }
 
   /** The postings of a job's stream before the followed blocks, back to its first long pause. */

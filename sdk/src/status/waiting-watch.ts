@@ -12,7 +12,6 @@ import type { JobState } from "../protocol/state.ts";
 import { DEPENDENT_ROLES, JobTree } from "../requester/children/tree.ts";
 import { reopenedBatches } from "../requester/pools/backup-plan.ts";
 import { getJobState } from "../requester/track/job-state.ts";
-import { leasesOf } from "../requester/track/leases.ts";
 import { holdersIn, LIVENESS_POLL_MS, watchOffline } from "../requester/track/liveness.ts";
 import { isDone } from "../requester/track/progress.ts";
 import type { JobView } from "../requester/types/job-view.ts";
@@ -151,10 +150,8 @@ export class WaitingWatch implements WaitingObserver {
   async #findQueued(own: JobState): Promise<JobState | undefined> {
     const { signal } = this.#over;
     const { timestamp: now, number: head } = await newestBlock(this.#client, LIVENESS_POLL_MS, signal);
-    const countTasks = async (state: JobState): Promise<QueuedJob["tasks"]> =>
-      taskCounts(state, now, await leasesOf(this.#client, state, signal));
     const isQueued = ({ waiting, running }: QueuedJob["tasks"]): boolean => waiting > 0 && running === 0;
-    const ownTasks = await countTasks(own);
+    const ownTasks = taskCounts(own, now);
     // Whoever has handed a batch back may not take it again, so only its backup shows the cause.
     if (isQueued(ownTasks) && reopenedBatches(own).length === 0) return own;
     // A check that waits behind the job's own tasks holds nothing up.
@@ -165,7 +162,7 @@ export class WaitingWatch implements WaitingObserver {
       if (from !== undefined && isDone(from, now)) continue;
       const state = await getJobState(this.#client, { jobId, from, fromBlock: own.postedBlock, signal });
       if (this.#children.has(jobId)) this.#children.set(jobId, state);
-      const tasks = await countTasks(state);
+      const tasks = taskCounts(state, now);
       if (isQueued(tasks)) return state;
       isChildRunning ||= tasks.running > 0;
     }

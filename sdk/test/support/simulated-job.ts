@@ -1,4 +1,3 @@
-import { EventEmitter, on } from "node:events";
 import { pin, resultTree, TrapReason, toHex } from "@conun/vm";
 import { mixer } from "../../../test/lib/programs.ts";
 import { sleep } from "../../src/abort.ts";
@@ -55,7 +54,6 @@ export class SimulatedJob {
   readonly #published = new Map();
   readonly #startedAt = now();
   readonly #stop = new AbortController();
-  readonly #mailbox = new EventEmitter();
   readonly #members;
   #reading;
 
@@ -104,12 +102,6 @@ export class SimulatedJob {
     const totalSteps = results.reduce((sum, { steps }) => sum + steps, extraSteps);
     this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: this.#hintOf(batch) });
     this.revealedAt.set(batch, this.time);
-  }
-
-  stream(number, worker, forge = (result, _task) => result) {
-    const { results, resultRoot: root } = this.#compute(number, forge);
-    const candidate = { batch: untouched(this.spec, BigInt(number)), root, final: false };
-    this.#mailbox.emit("batch", { ...candidate, member: ownerOf(worker), published: taskResults(candidate, results) });
   }
 
   isDrawn(batch) {
@@ -179,8 +171,6 @@ export class SimulatedJob {
       ...{ id: "0x01", spec: this.spec, looks: (signal) => this.#looks(signal) },
       lab: this.#members && {
         members: new Set(this.#members.map(ownerOf)),
-        nameOf: (owner) => owner,
-        receive: (signal) => this.#receive(signal),
       },
       source: { job: async () => ({ spec: this.spec, program: mixer, inputs }) },
       runtime: { threads: this.#threads, run: (task) => this.#run(task) },
@@ -229,10 +219,6 @@ export class SimulatedJob {
     const tasks = Array.from({ length: count }, (_, at) => Number(firstTask) + at);
     const results = tasks.map((task) => forge(this.truth(task), task));
     return { results, resultRoot: toHex(resultTree(results.map((one, at) => leafOf(tasks[at], one))).root) };
-  }
-
-  async *#receive(signal) {
-    for await (const [batch] of on(this.#mailbox, "batch", { signal })) yield batch;
   }
 
   async #run({ region, limits, signal }) {

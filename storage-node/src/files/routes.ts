@@ -109,7 +109,7 @@ export async function freeHolds(c: Call): Promise<Response> {
   let bytes = 0;
   for (const job of jobs) {
     bytes += await c.env.node.jobFiles.free({ owner, job });
-    bytes += (await c.env.mailboxes?.copies.free(owner, { job })) ?? 0;
+    bytes += (await c.env.checkpoints?.copies.free(owner, { job })) ?? 0;
   }
   return c.json({ bytes });
 }

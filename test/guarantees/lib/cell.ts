@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AssignmentState } from "@conun/sdk/internal";
 import { expect } from "chai";
-import { fetchLeased } from "../../../sdk/src/mailbox/http.ts";
 import { until } from "../../lib/until.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import { Books } from "./books.ts";
@@ -66,15 +65,17 @@ export class Cell<S extends Subject = Subject> {
   }
 
   /** Lets only the faulty worker work, until it has an attempt that satisfies the condition. */
-  giveToFaulty(holds: (attempt: AssignmentState) => boolean): Promise<void> {
-    return this.#resumeFaulty(async () => (await this.books.attempts(this.network.faulty)).some(holds));
+  async giveToFaulty(holds: (attempt: AssignmentState) => boolean): Promise<void> {
+    const { faulty } = this.network;
+    await this.together("resume the faulty worker", () => faulty.signal("SIGCONT"));
+    await this.#whileRunning("the faulty worker has a batch", async () =>
+      (await this.books.attempts(faulty)).some(holds),
+    );
   }
 
-  /** The same until it has a claim, or a lease in a trusted lab. */
-  async startOnFaulty(): Promise<void> {
-    if (this.network.trustedLab === undefined) return this.giveToFaulty(({ status }) => status === "claimed");
-    const [{ jobId: id, hint, spec }] = await this.books.jobs();
-    await this.#resumeFaulty(async () => (await fetchLeased({ id, hint, spec })).leases.length > 0);
+  /** The same until it has a claim. */
+  startOnFaulty(): Promise<void> {
+    return this.giveToFaulty(({ status }) => status === "claimed");
   }
 
   resumeHonest(): Promise<void> {
@@ -131,11 +132,6 @@ export class Cell<S extends Subject = Subject> {
       return `job ${jobId.slice(0, 10)}, ${spec.taskCount} tasks, ${closed ? "closed" : "open"}: ${attempts.join(", ")}`;
     });
     return [...jobs, this.user.log.slice(-2000), `All logs are in ${this.network.market.folder}`].join("\n");
-  }
-
-  async #resumeFaulty(hasBatch: () => Promise<boolean>): Promise<void> {
-    await this.together("resume the faulty worker", () => this.network.faulty.signal("SIGCONT"));
-    await this.#whileRunning("the faulty worker has a batch", hasBatch);
   }
 
   async #whileRunning(what: string, holds: () => Promise<boolean>): Promise<void> {

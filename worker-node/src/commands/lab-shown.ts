@@ -13,8 +13,8 @@ import type { CommandContext } from "./context.ts";
 export const speaksOfLab = ({ verbose }: CommandContext, status: WorkerStatus | undefined): boolean =>
   status?.isLab === true && verbose !== true;
 
-export function labSwitchOffText({ leased = 0, claimed, commitments }: WorkerStatus): string {
-  const batches = leased + (claimed?.batches ?? 0) + commitments.filter(({ status }) => status === "committed").length;
+export function labSwitchOffText({ claimed, commitments }: WorkerStatus): string {
+  const batches = (claimed?.batches ?? 0) + commitments.filter(({ status }) => status === "committed").length;
   if (batches === 0) return SAFE_TO_SWITCH_OFF;
   return `keep this machine on until it has finished ${count(batches, "batch", "batches")} of tasks; if it goes off now, that work is repeated`;
 }

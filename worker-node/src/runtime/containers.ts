@@ -34,7 +34,7 @@ import { judgeLimits, judgeLists, type Policy, policyForTimed } from "../strateg
 import { type Refusal, refuse } from "../strategy/refusal.ts";
 import type { Capacity } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
-import { keyInJob } from "./execute.ts";
+import { taskKey } from "./execute.ts";
 import { capacityOfGpus, GpuWatch } from "./gpu-watch.ts";
 import type { WorkerRuntime } from "./library.ts";
 import { MountWatch } from "./mount-watch.ts";
@@ -202,12 +202,12 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   }
 
   /** Whether a task of a batch could resume after a restart. */
-  hasCheckpoint(job: Pick<JobView, "id" | "spec" | "sealed">, batch: bigint): boolean {
+  hasCheckpoint(job: Pick<JobView, "id" | "spec">, batch: bigint): boolean {
     const { spec } = job;
     const runtime = this.#runtime;
     if (runtime === undefined || this.#judge(spec) !== undefined) return false;
     const { firstTask, count } = batchRange(spec, batch);
-    return Array.from({ length: count }, (_, i) => keyInJob(job, firstTask + BigInt(i))).some((key) =>
+    return Array.from({ length: count }, (_, i) => taskKey(job.id, firstTask + BigInt(i))).some((key) =>
       runtime.hasCheckpoint(key),
     );
   }

@@ -1,12 +1,10 @@
 import type { JobSpec } from "@conun/sdk";
 import type { Executable, Execution, TaskLimits } from "@conun/sdk/internal";
-import { channelOf } from "@conun/sdk/internal/pools";
 import { taskLimitsOf } from "@conun/sdk/private";
 import type { ProgramId, TaskLimits as VmLimits } from "@conun/vm";
 import { VmError } from "@conun/vm/internal";
 import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/internal/pool";
 import { workerError } from "../errors.ts";
-import type { JobView } from "../strategy/view.ts";
 import { Coalescer } from "./coalescer.ts";
 
 /** A replay that takes longer is given up: no interpreter is that slow on what is replayed. */
@@ -79,12 +77,6 @@ export type Execute = (task: Task, signal: AbortSignal) => Promise<Outcome>;
 
 /** Names a task across restarts. */
 export const taskKey = (jobId: string, index: bigint): string => `${jobId}-${index}`;
-
-/** A sealed task keeps the key under which it has started, and with that its checkpoint. */
-export function keyInJob({ id, spec, sealed }: Pick<JobView, "id" | "spec" | "sealed">, index: bigint): string {
-  const number = sealed?.[Number(index)]?.task;
-  return number === undefined ? taskKey(id, index) : taskKey(channelOf(spec) ?? id, BigInt(number));
-}
 
 /** An execution with the worker's scheduling hints, which a runtime may ignore. */
 type Scheduled = Execution &

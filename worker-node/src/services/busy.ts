@@ -22,8 +22,18 @@ export function isBusy({
   const sends = (client.tx?.pending().length ?? 0) > 0;
   // In a lottery, or behind others, each block may be the one from which on it is our turn, and so it is with an audit.
   const waits = refusals.jobs.some(({ batches }) => (batches["not-drawn"] ?? batches["others-first"]) !== undefined);
-  // What is claimed or leased needs nothing of the chain until it is computed.
-  const works = drafts.all.some(({ held, lease, stage }) => (held ?? lease) === undefined || stage !== "running");
+  // What is claimed needs nothing of the chain until it is computed.
+  const works = drafts.all.some(({ held, stage }) => held === undefined || stage !== "running");
   const owes = duties.active || duties.dueAt <= clock.now() + SOON;
   return sends || works || owes || waits || draws.isAwaited(market);
+}
+
+/** Whether a job of the market waits for room here. A lab's scheduler then gets no further thread. */
+export function marketLacksRoom(parts: Pick<Shared, "computer" | "drafts" | "market" | "refusals">): boolean {
+  const { computer, drafts, market, refusals } = parts;
+  // Behind batches that are expected to be short, a job is not refused but queued.
+  const isQueued = drafts.all.some(({ isActive, started, tasks }) => isActive && started < tasks);
+  return (
+    (isQueued && drafts.unfinished() > computer.cores) || [...market.jobs].some(({ id }) => refusals.lacksRoom(id))
+  );
 }

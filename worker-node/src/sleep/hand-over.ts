@@ -14,8 +14,7 @@ interface HandOverParts extends Pick<Shared, "config" | "drafts" | "log" | "sign
   readonly loop: Pick<Loop, "rounds" | "wake">;
   /** Saves what the running tasks need to go on elsewhere. Their batches are dropped when it ends, or its signal fires. */
   readonly saveTasks: (signal: AbortSignal) => Promise<void>;
-  readonly releaseLeases: (signal: AbortSignal) => Promise<void>;
-  /** Whether a transaction or an upload for a finished batch is under way, or a stream has not been told yet. */
+  /** Whether a transaction or an upload for a finished batch is under way. */
   readonly isPublishing: () => boolean;
 }
 
@@ -49,7 +48,7 @@ export class HandOver extends Component<HandOverParts> implements Service, Suspe
     this.parts.loop.wake();
   }
 
-  /** A claim or a lease that was on its way still begins a batch. */
+  /** A claim that was on its way still begins a batch. */
   round(): void {
     if (this.#state !== "dropping" || this.#keepsClaims) return;
     for (const draft of this.parts.drafts.all) {
@@ -66,12 +65,11 @@ export class HandOver extends Component<HandOverParts> implements Service, Suspe
   }
 
   async #giveUp(signal: AbortSignal): Promise<void> {
-    const { drafts, isPublishing, loop, releaseLeases } = this.parts;
+    const { drafts, isPublishing, loop } = this.parts;
     let lastRound = Number.POSITIVE_INFINITY;
     for (;;) {
       this.round();
       loop.wake();
-      await releaseLeases(signal);
       const isBusy = (drafts.size > 0 && !this.#keepsClaims) || isPublishing();
       // A commitment that was just mined becomes a duty only in the next whole round.
       lastRound = isBusy ? Number.POSITIVE_INFINITY : Math.min(lastRound, loop.rounds + 2);

@@ -1,6 +1,5 @@
 import type { Address, AllotmentId, Hex, JobSpec } from "@conun/sdk";
 import type { BatchState } from "@conun/sdk/internal";
-import type { SealedTask } from "@conun/sdk/internal/pools";
 
 /** A batch that was touched. */
 export interface BatchView extends BatchState {
@@ -27,8 +26,6 @@ export interface JobAnnotations {
   readonly isStoppedByAdministrator?: boolean;
   /** Whether its requester has asked workers to abandon its running tasks. */
   readonly isStopped?: boolean;
-  /** If it seals tasks of a stream, who has each of them. Undefined until its manifest is read. */
-  readonly sealed?: readonly SealedTask[] | undefined;
   /** The operators that its storage services call offline, each with the Unix time at which that was noticed. */
   readonly offline?: ReadonlyMap<Address, number>;
 }

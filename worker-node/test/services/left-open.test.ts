@@ -43,13 +43,6 @@ describe("what a worker leaves open", () => {
     ]);
   });
 
-  it("includes no leased batch, although the machine should stay on for one", () => {
-    const status = { ...statusOf([]), leased: 2 };
-    expect(leftOpen(status, NOON)).to.deep.equal([]);
-    expect(switchOffText(status, NOON)).to.match(/^keep this machine on .* 2 leased batches; .* no cost in stake$/);
-    expect(switchOffText({ ...status, commitments: [result] }, NOON)).to.match(/2 leased batches; .* can be lost$/);
-  });
-
   it("is followed by what an orderly stop would cost, where that is known", () => {
     const status = statusOf([], [], { batches: 2, due: NOON + 60, bonds: TENTH });
     const [unknown, free, paid] = [undefined, "0", TENTH].map((stopCost) =>

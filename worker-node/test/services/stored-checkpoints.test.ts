@@ -19,7 +19,7 @@ import { StoredCheckpoint } from "../../src/services/checkpoints/stored-checkpoi
 
 const MIB = 2 ** 20;
 
-describe("checkpoints in a job's mailbox", function () {
+describe("checkpoints in a storage service", function () {
   this.timeout(120_000);
   const site = new FundedGroup();
   const { signal } = new AbortController();

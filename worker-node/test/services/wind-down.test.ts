@@ -23,7 +23,6 @@ describe("the batches of a machine that is switched off", () => {
     taskSeconds = 180,
     spent = 0,
     isHeld = true,
-    lease = undefined,
     slots = 1,
     config = {},
     hold = undefined,
@@ -33,7 +32,7 @@ describe("the batches of a machine that is switched off", () => {
     const job = jobOf();
     job.batches.set(0n, { committed: 0, slots });
     const drafts = new Drafts();
-    const draft = drafts.add({ job, batch: 0n, tasks: 1, lease, mode: isHeld ? "claim-first" : "run-first" });
+    const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: isHeld ? "claim-first" : "run-first" });
     if (isHeld) draft.hold({ slot: 0, turn: 0, deadline: 1, block: 1 });
     draft.run();
     Object.assign(draft, { started: 1, lastStartedAt: steadyNow() - spent * 1000 });
@@ -69,13 +68,6 @@ describe("the batches of a machine that is switched off", () => {
     announceIntent(dataDir, "restart");
     expect(stageAfterStop({})).to.equal("running");
     expect(stageAfterStop({ startedAt: Date.now() + 1000 })).to.equal("failed");
-  });
-
-  it("get the whole time of an announced restart if they are leased", () => {
-    const leased = { isHeld: false, lease: "first" };
-    expect([170, 100].map((spent) => stageAfterStop({ ...leased, spent }))).to.deep.equal(["running", "ended"]);
-    announceIntent(dataDir, "restart");
-    expect([stageAfterStop(leased), stageAfterStop({ isHeld: false })]).to.deep.equal(["running", "ended"]);
   });
 
   it("stay claimed if a task can resume from a checkpoint", () => {

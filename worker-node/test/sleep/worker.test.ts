@@ -138,7 +138,7 @@ describe("a machine with a sleep timer", function () {
       const loop = { rounds: 0, wake: () => loop.rounds++ };
       const handOver = new HandOver({
         ...{ config: parseConfig(config), drafts, log, loop, saveTasks, signal: new AbortController().signal },
-        ...{ releaseLeases: async () => {}, isPublishing: () => false },
+        isPublishing: () => false,
       });
       return { draft, drafts, handOver, loop };
     }

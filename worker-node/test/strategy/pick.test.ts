@@ -1,4 +1,3 @@
-import { mock } from "node:test";
 import { batchCount } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
@@ -6,37 +5,12 @@ import * as fc from "fast-check";
 import { areAllOnHold } from "../../src/chain/holds.ts";
 import { room } from "../../src/strategy/capacity.ts";
 import { roomBeforeHold, roomOnHold } from "../../src/strategy/hold-share.ts";
-import { OpenBatches } from "../../src/strategy/open-batches.ts";
 import { freeSlot, pickBatches } from "../../src/strategy/pick.ts";
 import { account, assignmentOf, batchOf, jobOf, SELF, word } from "../lib/samples.ts";
 
 const NOW = 500;
 const find = (batch: ReturnType<typeof batchOf>, closed = false) =>
   freeSlot(jobOf({}, [batch], closed), batch, 0n, SELF, { now: NOW });
-
-describe("the batches that are listed for a mailbox", () => {
-  it("take as many lookups in a large job as in a small one, and are all listed once none was left", () => {
-    const lookups = [2_000, 16_000].map((count) => {
-      const settled = Array.from({ length: count / 2 }, (_, at) =>
-        batchOf([], { batch: BigInt(at), status: "settled" }),
-      );
-      const job = jobOf({ taskCount: BigInt(count), batchSize: 1 }, settled);
-      const open = new OpenBatches(job);
-      const list = () => open.list(SELF, { now: NOW }).map(({ batch }) => Number(batch));
-      const all = list();
-      expect([all[0], all.length]).to.deep.equal([count / 2, count / 2]);
-      const get = mock.method(job.batches, "get").mock;
-      open.noteLeased(100);
-      expect(list().slice(0, 200)).to.deep.equal(all.slice(0, 200));
-      const calls = get.callCount();
-      get.restore();
-      open.noteLeased(Infinity);
-      expect(list()).to.deep.equal(all);
-      return calls;
-    });
-    expect(lookups[1]).to.equal(lookups[0]);
-  });
-});
 
 describe("picking batches", () => {
   it("takes a slot that nobody ever took, turn 0", () => {

@@ -2,7 +2,7 @@
 
 import type { Job, LoadedProgram, RunSummary } from "@conun/sdk";
 import { assuranceOfAll } from "@conun/sdk/internal/status";
-import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
+import { canAppend, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { cliError } from "../../errors.ts";
@@ -57,8 +57,8 @@ export async function appendingLink(
   if (append === undefined) return undefined;
   if (!/^[0-9a-f]{20}$/.test(append)) throw cliError("USAGE", "--append takes 20 hexadecimal digits in lower case.");
   if (isForOneJob(options)) return undefined;
-  const link = await linkFor(client, program, { ...estimateOptions(options), signal }, append);
-  return link.channel === undefined ? undefined : link;
+  const isStream = await canAppend(client, program, { ...estimateOptions(options), signal });
+  return isStream ? { id: append } : undefined;
 }
 
 interface Appending {
@@ -98,7 +98,7 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
       total = total === undefined ? summary : together(total, summary);
       return summary;
     },
-    onPosted: (job) => void (job !== first && tell(context, { event: "sealed", jobId: job.id })),
+    onPosted: (job) => void (job !== first && tell(context, { event: "appended", jobId: job.id })),
     onResult: (result) => tellResult({ ...context, signal }, result, parts.saveIn),
     onFailed: (index, cause) => signal.aborted || tellFailure(context, index, cause),
   });
@@ -125,11 +125,11 @@ async function follow(
   given: Context,
   conun: Conun,
   job: Job,
-  { isSeal, onResult, signal }: Parameters<StreamParts["follow"]>[1],
+  { onResult, signal }: Parameters<StreamParts["follow"]>[1],
   options: AppendOptions,
 ): Promise<RunSummary> {
   const context = { ...given, signal };
-  const bar = isSeal ? { tell: () => undefined, end: () => undefined } : progressEvents(context);
+  const bar = progressEvents(context);
   const write: typeof onResult = async (result) => (result.doubt === "unverified" ? undefined : onResult(result));
   const sink = { write, waits: true, streams: true, showsLogs: true };
   const settings = { ...options, repost: repostOptions(context, options), hasTrial: true };

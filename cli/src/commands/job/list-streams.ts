@@ -6,7 +6,7 @@ import { sum } from "@conun/sdk/internal";
 import { type JobTree, type Names, type QueuedJob, STREAM_ROLES } from "@conun/sdk/internal/status";
 import type { JobNames } from "./job-names.ts";
 import type { Standing } from "./track/standing.ts";
-import { countTasks, isInStream, readStream, type StreamState, stateOfStream } from "./track/task-stream.ts";
+import { countTasks, isInStream, isStreamCancelled, readStream } from "./track/task-stream.ts";
 
 const PAGE_SIZE = 1000;
 
@@ -33,11 +33,11 @@ export async function withStreamsFolded(
   }
 }
 
-function standingOfStream(tasks: QueuedJob["tasks"], state: StreamState | undefined, isFinal: boolean): Standing {
+function standingOfStream(tasks: QueuedJob["tasks"], isCancelled: boolean, isFinal: boolean): Standing {
   const { total, done, running, waiting } = tasks;
   if (running > 0) return "running";
   if (waiting > 0) return "waiting";
-  if (state !== undefined) return state === "open" ? "running" : state;
+  if (isCancelled) return "cancelled";
   if (!isFinal) return "not final";
   return done === total ? "done" : "incomplete";
 }
@@ -52,16 +52,16 @@ export async function streamColumns(
 ): Promise<Partial<PastJob> & { readonly state: Standing; readonly streamJobs: number }> {
   const stream = await readStream(conun, job, signal, tree);
   const { jobs, spent } = stream;
-  const [tasks, state, name] = await Promise.all([
+  const [tasks, isCancelled, name] = await Promise.all([
     countTasks(job.client, stream, names, signal),
-    stateOfStream(job, stream, names, signal),
+    isStreamCancelled(job, names, signal),
     titles.nameOfStream(jobs),
   ]);
   const statuses = jobs.flatMap(({ batches }) => [...batches.values()].map(({ status }) => status));
   return {
     ...(name !== undefined && { name }),
     streamJobs: jobs.length,
-    state: standingOfStream(tasks, state, !statuses.includes("revealed")),
+    state: standingOfStream(tasks, isCancelled, !statuses.includes("revealed")),
     tasks: BigInt(tasks.total),
     batches: sum(jobs.map(({ spec }) => batchCount(spec))),
     settledBatches: BigInt(statuses.filter((status) => status === "settled").length),

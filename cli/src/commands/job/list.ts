@@ -3,7 +3,7 @@ import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address } from "@conun/sdk";
 import type { PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { threadHoursFigure } from "@conun/sdk/internal";
-import { chainTime, JobReports, leasesOf, type Names, readNames } from "@conun/sdk/internal/status";
+import { chainTime, JobReports, type Names, readNames } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -146,8 +146,7 @@ async function listed(
 async function isComputed(context: Context, job: Job, names: Names): Promise<boolean> {
   const { signal } = context;
   const [state, now] = await Promise.all([job.state({ signal }), chainTime(job.client, signal)]);
-  const leases = await leasesOf(job.client, state, signal);
-  return isComputedUnclaimed(context, job.client, state, { names, now, leases });
+  return isComputedUnclaimed(context, job.client, state, { names, now });
 }
 
 /** Undefined if storage does not tell in time. */

@@ -1,4 +1,4 @@
-// Moves copies of checkpoints between a worker and a job's mailbox: docs/reference/storage.md, "Checkpoints of containers".
+// Moves copies of checkpoints between a worker and a job's first storage service: docs/reference/storage.md, "Checkpoints of containers".
 import { createHash, randomBytes } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { open } from "node:fs/promises";
@@ -7,7 +7,6 @@ import { type Hex, toHex } from "@conun/vm";
 import { toBytes } from "@conun/vm/internal";
 import type { Signer } from "ethers";
 import * as z from "zod/mini";
-import { logServicesOf } from "../../logs/http.ts";
 import {
   CHECKPOINT_LIMITS,
   type CheckpointRecord,
@@ -15,8 +14,8 @@ import {
   checkpointMessage,
   checkpointPartsMessage,
   checkpointRecordSchema,
-} from "../../mailbox/checkpoint-protocol.ts";
-import type { MailboxJob } from "../../mailbox/http.ts";
+} from "../../checkpoints/protocol.ts";
+import { logServicesOf } from "../../logs/http.ts";
 import { decryptBlob, encryptBlob, encryptedBlobSize } from "../../private/blobs.ts";
 import { deriveKey } from "../../private/cipher.ts";
 import type { CheckpointRequest, LocalCheckpoint } from "../../runtimes/checkpoint-store.ts";
@@ -34,7 +33,7 @@ type Request = Omit<HttpRequest, "signal"> & { readonly signal: AbortSignal | un
 
 /** A job of the market, or one of a lab's scheduler, of which the chain says nothing. */
 type CheckpointJob =
-  | (MailboxJob & { readonly postedBlock: number })
+  | { readonly id: string; readonly hint: string; readonly postedBlock: number }
   | { readonly id: string; readonly url: string; readonly requester: string };
 
 const keyOf = async (secret: string, id: string): Promise<Hex> =>
@@ -118,7 +117,7 @@ export class CheckpointService {
   #ask({ path, ...request }: Request, timeout: number = TIMEOUT_MS.other): Promise<Uint8Array> {
     const [url = ""] = "url" in this.#job ? [this.#job.url] : logServicesOf(this.#job);
     return within(url, timeout, request.signal, async (signal) =>
-      readBytes(await send({ url }, { ...request, path: `v0/mailbox/${this.#job.id}/${path}`, signal }), partBytes),
+      readBytes(await send({ url }, { ...request, path: `v0/tasks/${this.#job.id}/${path}`, signal }), partBytes),
     );
   }
 }

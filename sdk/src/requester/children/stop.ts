@@ -5,7 +5,6 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import { chainTime } from "../../client/time.ts";
 import { signing, type WriteOptions } from "../../client/write.ts";
 import { wasStoppedByAdministrator } from "../../extensions/client.ts";
-import { lab } from "../../extensions/requester.ts";
 import { current } from "../../protocol/batch.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
@@ -58,8 +57,7 @@ export async function tasksHeldAfterStop(
   const handedBack = async (job: (typeof jobs)[number]): Promise<number> => {
     for (; ; await nextLook(job.client.pollingMs, signal)) {
       const state = await job.state({ signal });
-      const leased = await lab.leasedTasks(job.client, state, signal);
-      const tasks = leased + claimedTasks(state, await chainTime(job.client, signal));
+      const tasks = claimedTasks(state, await chainTime(job.client, signal));
       if (tasks === 0 || !wasAnnounced(job.id) || performance.now() >= end) return tasks;
     }
   };

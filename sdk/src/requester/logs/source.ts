@@ -50,7 +50,7 @@ export class LogSource {
   readonly #finished = new Set<string>();
   readonly #runs = new LogRuns();
   #waiting: Waiting[] = [];
-  #mayBeLeased = false;
+  #isTrusted = false;
 
   constructor(parts: SourceParts) {
     const { job, tasks, onlyEnds, isBrief } = parts;
@@ -89,13 +89,13 @@ export class LogSource {
     return this.#runs.partials(now);
   }
 
-  /** The chunk's operator, if that has ever claimed its task. Leases leave no record, so for those the service's check counts. */
+  /** The chunk's operator, if that has ever claimed its task. Up to 0.3.0, a trusted lab's runs needed no claim, so there the service's check counts. */
   async #writerOf(state: JobState, { operator, task }: StoredLogChunk): Promise<Address | undefined> {
     if (task >= state.spec.taskCount) return undefined;
     const claim = claimsOf(state, task).find((one) => sameAddress(one.operator, operator));
     if (claim !== undefined) return claim.operator;
-    this.#mayBeLeased ||= await lab.mayBeLeased(this.parts.job.client, state.spec);
-    return this.#mayBeLeased ? address(operator.toLowerCase()) : undefined;
+    this.#isTrusted ||= await lab.isTrusted(this.parts.job.client, state.spec);
+    return this.#isTrusted ? address(operator.toLowerCase()) : undefined;
   }
 
   async #take(state: JobState, chunk: StoredLogChunk, operator: Address): Promise<LogEntry[]> {

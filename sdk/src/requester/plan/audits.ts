@@ -28,7 +28,7 @@ export async function plannedConfidence(
   { spec, measured, guarantee }: PlannedJob,
 ): Promise<number | undefined> {
   if (confidence !== undefined || guarantee.kind === "pool" || measured?.segments !== undefined) return confidence;
-  return (await lab.mayBeLeased(client, spec)) ? undefined : DEFAULT_CONFIDENCE;
+  return (await lab.isTrusted(client, spec)) ? undefined : DEFAULT_CONFIDENCE;
 }
 
 export interface AuditedJob extends SampledJob {

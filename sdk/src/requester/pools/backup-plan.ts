@@ -44,8 +44,6 @@ export interface Availability {
   readonly offline: ReadonlySet<Address>;
   /** The owners whose workers could claim now. */
   readonly owners: readonly Address[];
-  /** The batches that workers run without a claim. */
-  readonly leased?: readonly bigint[];
 }
 
 /** The batches that were claimed before, and that nobody holds. */
@@ -90,23 +88,15 @@ function attemptsOf(
   });
 }
 
-/** @param isClosedEarly Whether the job was closed in the expectation of its last reveals. */
-export function planBackups(
-  state: JobState,
-  posted: readonly Backup[],
-  available: Availability,
-  isClosedEarly = false,
-): BackupPlan {
+export function planBackups(state: JobState, posted: readonly Backup[], available: Availability): BackupPlan {
   const { backups } = coverageOf(state, posted);
   const lacksResult = (task: number): boolean => !backups.has(task);
   const held = [...state.batches.values()].filter((batch) => holdersOf(batch).length > 0);
   const reopened = reopenedBatches(state);
   const barred = reopened.filter((batch) => isBarredForAll(batch, available));
   const hasUntouched = BigInt(state.batches.size) < batchCount(state.spec);
-  const hasFree = new Set([...state.batches.keys(), ...(available.leased ?? [])]).size < batchCount(state.spec);
-  // While the job has free batches, members are busy with those. Any other closed job was cancelled, or has its results.
-  const isOver = state.closed && !isClosedEarly;
-  const stranded = isOver || hasFree ? [] : [...strandedBatches(state, available.offline), ...barred];
+  // While the job has untouched batches, members are busy with those. A closed job was cancelled, or has its results.
+  const stranded = state.closed || hasUntouched ? [] : [...strandedBatches(state, available.offline), ...barred];
   const wanted = new Set(stranded.flatMap(tasksOf).filter(lacksResult));
   const attempts = Map.groupBy(
     posted.flatMap((backup) => attemptsOf(backup, available)),

@@ -4,9 +4,7 @@
  */
 
 import { sleep } from "../../abort.ts";
-import type { WriteOptions } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
-import { lab } from "../../extensions/requester.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { wasStopped } from "../children/stop.ts";
@@ -18,7 +16,6 @@ import type { CheckOptions } from "../verify/options.ts";
 import { absentAmong } from "./absent.ts";
 import { type Backup, type Coverage, coverageOf, planBackups, reopenedBatches } from "./backup-plan.ts";
 import type { CheckJobs } from "./check-jobs.ts";
-import { earlyCloser } from "./early-close.ts";
 import { ableWorkersFor } from "./fitness.ts";
 import { inParts } from "./record.ts";
 
@@ -36,7 +33,6 @@ export class Backups {
   readonly #options: CheckOptions;
   readonly #mayPost: boolean;
   #retryAt = 0;
-  #isClosedEarly = false;
 
   constructor(job: JobView, jobs: CheckJobs, options: CheckOptions) {
     this.#job = job;
@@ -78,18 +74,6 @@ export class Backups {
     return this.coverage(options.signal);
   }
 
-  /**
-   * If this run closes the job anyway, it does so in the block of the last reveal. A worker that dies before its reveal
-   * still gets a backup.
-   *
-   * @param signal Ends only the wait for the commitments.
-   */
-  async closeEarly(signal: AbortSignal, write: WriteOptions): Promise<void> {
-    if (this.#options.closesJob !== true || !this.#mayPost) return;
-    const close = earlyCloser(this.#job, write);
-    await this.#job.wait({ signal, until: (progress) => (this.#isClosedEarly ||= close(progress)) });
-  }
-
   async #maintain(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
     while (!(await this.#step(signal).catch(tolerate))) await sleep(LIVENESS_POLL_MS, signal);
@@ -102,8 +86,7 @@ export class Backups {
     const states: JobState[] = [state, ...posted.map((backup) => backup.state)];
     const offline = await offlineAmong(this.#job, states.flatMap(holdersIn), signal);
     const owners = states.flatMap(reopenedBatches).length > 0 ? await this.#availableOwners(signal) : [];
-    const leased = await lab.leasedBatches(this.#job.client, state, signal);
-    const plan = planBackups(state, posted, { offline, owners, leased }, this.#isClosedEarly);
+    const plan = planBackups(state, posted, { offline, owners });
     if (plan.isComplete) return true;
     await this.#close(plan.close, signal);
     if (plan.post.length === 0 || performance.now() < this.#retryAt) return false;

@@ -18,7 +18,6 @@ import type { PoolJob } from "./job.ts";
 import { LocalRuns } from "./local-runs.ts";
 import { announce } from "./opinions.ts";
 import { inParts } from "./record.ts";
-import type { StreamedResults } from "./streamed-results.ts";
 
 /** Nothing waits for a check while its job runs. */
 const ANSWER_POLL_MS = 2_000;
@@ -28,7 +27,6 @@ interface Parts {
   readonly jobs: CheckJobs;
   readonly options: CheckOptions;
   readonly isDeterministic: boolean;
-  readonly streamed: Pick<StreamedResults, "arrived"> | undefined;
 }
 
 /** @param mayTimeOut Leaves out the batches in which a task may have run out of time: such a result cannot be compared. */
@@ -57,7 +55,7 @@ export class EarlyChecks {
 
   /** @param signal Must abort when the job's results are in. */
   async run(rule: DrawRule, signal: AbortSignal): Promise<void> {
-    const { pool, options, isDeterministic, streamed } = this.#parts;
+    const { pool, options, isDeterministic } = this.#parts;
     const local = new LocalRuns(pool, options, signal);
     // A later round or the inquiry draws again.
     const tolerate = (error: unknown): void => {
@@ -68,8 +66,7 @@ export class EarlyChecks {
       for (const [round, results] of rule.rounds.entries()) {
         const progress = await pool.job.wait({
           signal,
-          // Checks are drawn from revealed results, but those of a fast job lag far behind.
-          until: ({ revealed, settled }) => revealed + settled >= ((streamed?.arrived ?? 0) >= results ? 1 : results),
+          until: ({ revealed, settled }) => revealed + settled >= results,
         });
         // A further check takes about as long to be answered as to be posted, and should end before the job.
         if (isAllRevealed(progress) || (round > 0 && progress.waiting <= 2 * startedWhilePosting)) return;

@@ -2,7 +2,7 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import type { FileSource } from "../../files/stored-file.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
-import type { Candidate, KnownResults, TaskResult } from "../track/outputs.ts";
+import type { TaskResult } from "../track/outputs.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
 
@@ -20,12 +20,7 @@ export interface PoolJob {
     signal: AbortSignal | undefined,
   ) => Promise<readonly TaskResult[] | undefined>;
   /** This job's results, as their members have published them. */
-  readonly unchecked: (options: ResultsOptions, known?: KnownResults) => AsyncIterable<TaskResult>;
-  readonly decrypt: (
-    candidate: Candidate,
-    published: readonly TaskResult[],
-    signal: AbortSignal,
-  ) => Promise<readonly TaskResult[]>;
+  readonly unchecked: (options: ResultsOptions) => AsyncIterable<TaskResult>;
   /** Makes a program ready to run on this machine. */
   readonly load: (program: Uint8Array, signal: AbortSignal | undefined) => Promise<Executable>;
 }

@@ -35,7 +35,6 @@ import { Opinions } from "./opinions.ts";
 import { clockMaskOf } from "./run-period.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
 import { loadingComparer } from "./stored-results.ts";
-import { StreamedResults } from "./streamed-results.ts";
 import { type Findings, type Obstacle, verdictOf } from "./verdict.ts";
 
 /** Reads what earlier checks have found, and waits for nothing. */
@@ -68,7 +67,7 @@ async function factsOf({ job }: PoolJob, { share }: CheckOptions, signal: AbortS
   const [traits, state, isTrusted] = await Promise.all([
     job.traits({ signal }),
     job.state({ signal }),
-    share === undefined && abortable(lab.mayBeLeased(job.client, job.spec), signal),
+    share === undefined && abortable(lab.isTrusted(job.client, job.spec), signal),
   ]);
   return { traits, isTrusted, isRunning: !isAllRevealed(progressOf(state, Number.NEGATIVE_INFINITY)) };
 }
@@ -78,8 +77,6 @@ class PoolChecks {
   /** Tasks whose results were found not to decrypt. */
   readonly undecryptable = new Set<number>();
   readonly backups: Backups;
-  /** Only a running job of a trusted lab has them. */
-  readonly streamed: StreamedResults | undefined;
   readonly #pool: PoolJob;
   readonly #options: CheckOptions;
   readonly #signal: AbortSignal | undefined;
@@ -111,7 +108,6 @@ class PoolChecks {
     this.#share = options.share ?? (isTrusted ? 0 : CHECKED_SHARE);
     this.#isTrusted = isTrusted;
     this.#wasRunning = isRunning;
-    this.streamed = isTrusted && isRunning ? new StreamedResults(pool) : undefined;
   }
 
   /** @throws ConunError `ARGUMENT_INVALID` */
@@ -164,16 +160,9 @@ class PoolChecks {
     const mayDraw = this.#isTrusted || (this.#share > 0 && jobs.samples.length === 0);
     if (!mayDraw || !(isDeterministic || jobs.canPost)) return;
     const tasks = Number(pool.job.spec.taskCount);
-    const { streamed } = this;
-    const ended = streamed === undefined ? signal : AbortSignal.any([signal, streamed.complete]);
     const draw = this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share);
-    this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic, streamed });
-    await this.#early.run(draw, isDeterministic ? signal : ended);
-    if (!ended.aborted) await new Promise((resolve) => ended.addEventListener("abort", resolve));
-    // Stopping them takes blocks, as recording the last results does. The inquiry repeats it if it fails.
-    if (streamed?.complete.aborted !== true) return;
-    const write = { signal: this.#signal, maxFeePerGas: options.maxFeePerGas };
-    await Promise.allSettled([jobs.stopSamples(), this.backups.closeEarly(signal, write)]);
+    this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic });
+    await this.#early.run(draw, signal);
   }
 
   /** Checks the revealed results. @param timeout Seconds for which outputs are waited for. */
@@ -249,11 +238,6 @@ class PoolChecks {
       ...{ pool: names.pool(id), comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
-      replaced: [...(this.streamed?.replaced ?? [])].map(([task, member]) => ({
-        task,
-        member,
-        author: runs.authorOf(task),
-      })),
       jobId: job.id,
       ignored,
       difference:
@@ -354,18 +338,12 @@ export async function* poolResults(
     // The reader applies the other timeouts, after it has handed out what was revealed in time.
     ...(readsAll ? { timeouts: { chain: timeouts.chain } } : { timeouts, onAnswer }),
   });
-  const published = async function* (
-    isFinal: boolean,
-    streamed?: StreamedResults,
-  ): AsyncGenerator<TaskResult, void, undefined> {
-    const source: PoolJob = { ...pool, unchecked: (given) => pool.unchecked(given, streamed?.known) };
-    const recorded = (limited: AbortSignal | undefined) =>
-      coveredResults(source, covering, { ...reading(isFinal), signal: limited });
-    for await (const result of streamed?.merge(recorded, signal) ?? recorded(signal)) yield checks.detailed(result);
+  const published = async function* (isFinal: boolean): AsyncGenerator<TaskResult, void, undefined> {
+    for await (const result of coveredResults(pool, covering, reading(isFinal))) yield checks.detailed(result);
   };
   let coverage: Coverage;
   try {
-    for await (const result of readsAll ? published(false, waits ? undefined : checks.streamed) : []) {
+    for await (const result of readsAll ? published(false) : []) {
       if (result.trap === UNDECRYPTABLE) checks.undecryptable.add(result.index);
       if (waits) continue;
       if (isCutOff(result) || result.trap === UNDECRYPTABLE) held.set(result.index, result);

@@ -34,14 +34,6 @@ export type Obstacle =
 /** What gets a member named without a comparison of results. */
 export type Violation = "intrusion" | "undecryptable";
 
-/** A task whose streamed result is not what the chain records. */
-interface Replacement {
-  readonly task: number;
-  /** Who has streamed it, and whose result the chain has. */
-  readonly member: Address;
-  readonly author: Address | undefined;
-}
-
 export interface Findings {
   /** As commands take it. */
   readonly pool: string;
@@ -49,7 +41,6 @@ export interface Findings {
   readonly liars: readonly Address[];
   /** By liar, unless it was outvoted. */
   readonly violations: ReadonlyMap<string, Violation>;
-  readonly replaced?: readonly Replacement[];
   readonly doubt: Doubt | undefined;
   readonly obstacle: Obstacle;
   readonly isTrusted?: boolean;
@@ -101,13 +92,6 @@ function describeDoubt(doubt: Doubt, nameOf: NameOf): string {
   return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here (unless tasks read mounts), and fetch the results again.`;
 }
 
-function describeReplaced(all: readonly Replacement[], nameOf: NameOf): string {
-  const { task, member, author } = all[0] as Replacement;
-  const tasks = `task ${task}${all.length > 1 ? ` and ${all.length - 1} more` : ""}`;
-  const deed = author === member ? "committed a different one" : "another member's differs";
-  return `Member ${nameOf(member)} streamed one result for ${tasks}, but ${deed}. The result on chain has replaced it.`;
-}
-
 function describeLargest({
   task,
   file = STDOUT,
@@ -127,8 +111,7 @@ function describeAgreement({ confirmed, isTrusted }: Findings): string {
 
 export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
-  const { difference, ignored, largestDifference, isTrusted, replaced = [] } = findings;
-  const replacements = Map.groupBy(replaced, ({ member, author }) => `${member} ${author === member}`);
+  const { difference, ignored, largestDifference, isTrusted } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const isResumed = doubt?.outcome === "disputed" && doubt.isResumed;
@@ -137,7 +120,6 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
       const deed = DEEDS[violations.get(owner) ?? "outvoted"];
       return `Member ${nameOf(owner)} ${deed}; \`conun pool remove ${pool} ${/^\d/.test(pool) ? owner : nameOf(owner)}\` removes it.`;
     }),
-    ...[...replacements.values()].map((all) => describeReplaced(all, nameOf)),
     redone > 0 && `${counted(redone, "task")} had to be redone.`,
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
@@ -155,8 +137,7 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   ].filter((sentence) => sentence !== false);
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
-  const clean =
-    liars.length + replaced.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
+  const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
   const except = ignored === "" || confirmed === 0 ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
   const largest = doubt === undefined ? largestDifference : undefined;
   const within = largest === undefined ? "" : ` ${describeLargest(largest)}`;

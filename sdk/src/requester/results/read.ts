@@ -72,14 +72,6 @@ export async function* readResults(
     fetch: (batch, root) => downloads.again(batch, root),
   };
   const checker = check === false ? undefined : new SpotChecker(checked, check);
-  const revealed = new AbortController();
-  let isReceiving = false;
-  const receive = async (): Promise<void> => {
-    isReceiving = true;
-    for await (const batch of job.lab?.receive?.(AbortSignal.any([signal, revealed.signal])) ?? []) {
-      if (readyBytes < WAITING_BYTES) checker?.preview(batch);
-    }
-  };
   // Suspects are looked up at the start, when all results are revealed, and at the end. No result is taken meanwhile.
   let [lookedUpAt, lookups] = ["", 0];
   const lookFailed = new AbortController();
@@ -107,9 +99,6 @@ export async function* readResults(
         lookUpSuspects(state, progress.done ? "end" : isAllRevealed(progress) ? "revealed" : "start").catch(
           hooks.onError,
         );
-        // Not before the first look, which shows the workers that have been refuted.
-        if (isAllRevealed(progress)) revealed.abort();
-        else if (!isReceiving) receive().catch(() => undefined);
         [isDone, next] = [progress.done || (untilRevealed && isAllRevealed(progress)), undefined];
         isDone ||= backsUpOffline && checker?.isBackedUp === true;
       }

@@ -10,7 +10,7 @@ import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import type { JobData } from "../track/job-data.ts";
 import { withNodes } from "../track/nodes.ts";
-import type { Candidate, KnownResults, TaskResult } from "../track/outputs.ts";
+import type { Candidate, TaskResult } from "../track/outputs.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
 import { findSuspects } from "../track/suspects.ts";
 import type { JobTracker } from "../track/tracker.ts";
@@ -44,7 +44,7 @@ export class ResultReader {
    *
    * @param checksEarly Whether final results are checked as soon as they are revealed, in time for a challenge.
    */
-  async *read(options: ResultsOptions, checksEarly = false, known?: KnownResults): AsyncIterable<TaskResult> {
+  async *read(options: ResultsOptions, checksEarly = false): AsyncIterable<TaskResult> {
     const { job, tracker, data, tried, trial } = this.#parts;
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     const usesPosted = check !== false && check.confidence === undefined && check.share !== 0;
@@ -73,13 +73,8 @@ export class ResultReader {
       lab: trusted,
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
       suspects: (state, either) => findSuspects(job.client, state, either),
-      fetch: async (candidate, hints, either) => {
-        const published = known?.(candidate);
-        const results = published
-          ? this.decrypt(candidate, published, either)
-          : this.#fetch(candidate, hints, options.outputs !== false, either);
-        return withNodes(candidate, await results);
-      },
+      fetch: async (candidate, hints, either) =>
+        withNodes(candidate, await this.#fetch(candidate, hints, options.outputs !== false, either)),
     };
     const results = readResults(followed, {
       final,
@@ -102,17 +97,6 @@ export class ResultReader {
     return place && withNodes(place[0], await this.#fetch(...place, true, signal ?? new AbortController().signal));
   }
 
-  /** The results of a job that is not private stay as they are. */
-  async decrypt(
-    candidate: Candidate,
-    published: readonly TaskResult[],
-    signal: AbortSignal,
-  ): Promise<readonly TaskResult[]> {
-    const { job, data } = this.#parts;
-    if (!isPrivate(job.spec)) return published;
-    return (await import("../../private/index.ts")).decryptResults(await data.keys(signal), candidate, published);
-  }
-
   /** Checkpoints are not downloaded where the storage allows it, nor other outputs unless they are wanted. */
   async #fetch(
     candidate: Candidate,
@@ -124,8 +108,9 @@ export class ResultReader {
     const storages = data.storages();
     if (isPrivate(job.spec)) {
       // Whoever cannot read the job learns that before any download.
-      await data.keys(signal);
-      return this.decrypt(candidate, await fetchResults(job.spec, candidate, hints, storages, signal), signal);
+      const keys = await data.keys(signal);
+      const published = await fetchResults(job.spec, candidate, hints, storages, signal);
+      return (await import("../../private/index.ts")).decryptResults(keys, candidate, published);
     }
     if (!wanted || mayHaveSegments(job.spec)) {
       const described = await fetchWithoutOutputs(candidate, hints, storages.storage, signal);

@@ -104,8 +104,7 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
     files: data.inputStorages(),
     open,
     published: async (other, batch, signal) => (await readerOf(other)).batch(batch, signal),
-    unchecked: (options, known) => reader.read({ ...options, check: false, outputs: true }, false, known),
-    decrypt: (...published) => reader.decrypt(...published),
+    unchecked: (options) => reader.read({ ...options, check: false, outputs: true }),
     async load(program, signal) {
       const { storesFiles } = (await data.manifest({ signal })).outputs;
       return loadHere(job.client, program, { ...data.inputStorages(), job: keeping, storesFiles, signal });

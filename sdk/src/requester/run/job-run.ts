@@ -163,7 +163,6 @@ export class JobRun {
       { ...this.#waiting, drive: isOurs },
       {
         backup: closesJob(this.#goal),
-        closesJob: closesJob(this.#goal),
         post: isOurs,
         maxFeePerGas: policy.repost?.maxFeePerGas,
         buy: this.#buyer?.buy.bind(this.#buyer),

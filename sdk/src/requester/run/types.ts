@@ -104,7 +104,7 @@ export type RunNews =
   | { readonly type: "waiting"; readonly reason: string }
   /** Other members were asked to check, redo or back up tasks. */
   | { readonly type: "checking"; readonly posted: PostedCheck }
-  /** The checks of a job that rests on trust in a pool have ended, or a lab's member has streamed a wrong result. */
+  /** The checks of a job that rests on trust in a pool have ended. */
   | { readonly type: "verdict"; readonly verdict: PoolVerdict }
   | { readonly type: "checks"; readonly checks: CheckProgress }
   /** A task comes again when its result changes. The run waits for the listener. */

@@ -2,7 +2,6 @@ import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import type { WriteOptions } from "../../client/write.ts";
-import { lab } from "../../extensions/requester.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
@@ -12,7 +11,6 @@ import type { WaitOptions } from "../track/waiting.ts";
 import { retryOptionsOf } from "../track/waiting.ts";
 import type { ClaimOptions } from "./claims.ts";
 import { Claims } from "./claims.ts";
-import type { CloseOptions } from "./close-options.ts";
 import { bringReceipts } from "./receipts.ts";
 import { closeOnce, refundAll, Settling } from "./settling.ts";
 
@@ -45,18 +43,15 @@ export class Settlement {
   }
 
   /** Closes the job, settles what is due, and refunds what is free. @returns The state after that. */
-  async end(
-    options: ClaimOptions & CloseOptions,
-    claims: Claims = new Claims(this.#client, options),
-  ): Promise<JobState> {
+  async end(options: ClaimOptions, claims: Claims = new Claims(this.#client, options)): Promise<JobState> {
     const state = await this.#inTurn(options, () => this.#endNow(options));
     await claims.moveOn(state);
     return state;
   }
 
-  async close(options: CloseOptions): Promise<void> {
+  async close(options: WriteOptions): Promise<void> {
     await this.#inTurn(options, async () => {
-      const closedAt = await closeOnce(this.#client, await this.#stateToClose(options), options);
+      const closedAt = await closeOnce(this.#client, await this.#tracker.state(options), options);
       return this.#tracker.stateSince(closedAt, options);
     });
   }
@@ -76,13 +71,9 @@ export class Settlement {
     return ended;
   }
 
-  #stateToClose(options: CloseOptions): Promise<JobState> {
-    return lab.awaitClaims(this.#client, () => this.#tracker.state(options), options);
-  }
-
-  async #endNow(options: CloseOptions): Promise<JobState> {
+  async #endNow(options: WriteOptions): Promise<JobState> {
     const settling = new Settling(this.#client, options);
-    let state = await this.#stateToClose(options);
+    let state = await this.#tracker.state(options);
     for (let movedAt = 1; movedAt > 0;) {
       // Of a job that was posted out of the prepaid balance, this brings back there what came free since.
       state = await this.#tracker.stateSince(await closeOnce(this.#client, state, options), options);

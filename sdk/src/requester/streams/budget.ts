@@ -1,5 +1,4 @@
 /** One budget for all jobs of a stream. Amounts are wei. */
-import { min } from "../../protocol/amounts.ts";
 
 /** A job's part of the budget. */
 export interface Hold {
@@ -8,8 +7,6 @@ export interface Hold {
 }
 
 export class StreamBudget {
-  /** What the account's balance and quota allowed when they were last read. */
-  funds = 0n;
   readonly #total: bigint | undefined;
   #spent = 0n;
   #most = 0n;
@@ -32,11 +29,6 @@ export class StreamBudget {
     return this.#total === undefined ? undefined : this.#total - this.#most;
   }
 
-  /** What further jobs can be posted with now. */
-  get free(): bigint {
-    return min(this.funds, this.left ?? this.funds);
-  }
-
   hold(budget: bigint): Hold {
     let own = { spent: 0n, most: 0n };
     const charge: Hold["charge"] = (spent, most = budget) => {
@@ -45,7 +37,6 @@ export class StreamBudget {
       own = { spent, most };
     };
     charge(0n);
-    this.funds -= budget;
     return { charge };
   }
 }

@@ -19,17 +19,10 @@ export interface PostedTasks {
   readonly job: Job;
   /** By their index in the job. */
   readonly tasks: readonly StreamTask[];
-  readonly isSeal: boolean;
   readonly hold: Hold;
 }
 
-interface JobsHooks {
-  onResult(result: TaskResult): void;
-  onEnded(tasks: readonly StreamTask[], summary: RunSummary | undefined): void;
-}
-
 const CANCELLED = new Error("None of the job's tasks is wanted any more.");
-const ABANDONED = new Error("No worker has recorded them in time.");
 
 export class StreamJobs {
   readonly ids: JobId[] = [];
@@ -37,20 +30,20 @@ export class StreamJobs {
   settling = 0;
   readonly #parts: StreamParts;
   readonly #delivery: StreamDelivery;
-  readonly #hooks: JobsHooks;
+  readonly #onEnded: () => void;
   readonly #open = new Map<PostedTasks, AbortController>();
   readonly #over = new AbortController();
   readonly #audits = { drawn: 0, answered: 0 };
   #assurance: Assurance | undefined;
 
-  constructor(parts: StreamParts, delivery: StreamDelivery, hooks: JobsHooks) {
+  constructor(parts: StreamParts, delivery: StreamDelivery, onEnded: () => void) {
     this.#parts = parts;
     this.#delivery = delivery;
-    this.#hooks = hooks;
+    this.#onEnded = onEnded;
   }
 
-  get open(): readonly PostedTasks[] {
-    return [...this.#open.keys()];
+  get openCount(): number {
+    return this.#open.size;
   }
 
   /** Of the jobs that have ended. */
@@ -65,7 +58,7 @@ export class StreamJobs {
     void this.#run(posted, left.signal).then((summary) => {
       this.#open.delete(posted);
       this.#countChecks(posted.tasks, summary);
-      this.#hooks.onEnded(posted.tasks, summary);
+      this.#onEnded();
     });
   }
 
@@ -75,13 +68,6 @@ export class StreamJobs {
     for (const [{ tasks }, left] of this.#open) {
       const isUnwanted = tasks.findLast(({ index }) => wanted.has(index)) === undefined;
       if (isUnwanted && tasks.some(({ isWithdrawn }) => isWithdrawn)) left.abort(CANCELLED);
-    }
-  }
-
-  /** Stops waiting for the seals that no worker has taken up. They stay open, so that a worker that returns is paid. */
-  async abandonUnclaimed(): Promise<void> {
-    for (const [{ job, tasks, isSeal }, left] of this.#open) {
-      if (isSeal && (await job.state()).batches.size * job.spec.batchSize < tasks.length) left.abort(ABANDONED);
     }
   }
 
@@ -100,24 +86,23 @@ export class StreamJobs {
 
   /** It never rejects. A job whose cost cannot be read keeps all of its budget. */
   async #run(posted: PostedTasks, signal: AbortSignal): Promise<RunSummary | undefined> {
-    const { job, tasks, isSeal } = posted;
+    const { job, tasks } = posted;
     const { follow, options } = this.#parts;
     const missing = new Set(tasks);
     const onResult = async (result: TaskResult): Promise<void> => {
       const task = tasks[result.index] as StreamTask;
       missing.delete(task);
-      await this.#delivery.recorded(task, job, result);
-      this.#hooks.onResult(result);
+      await this.#delivery.deliver(task, job, result);
     };
     let summary: RunSummary | undefined;
     try {
-      summary = await follow(job, { isSeal, onResult, signal });
+      summary = await follow(job, { onResult, signal });
       if (missing.size > 0) throw await job.unsolved(missing.size);
     } catch (error) {
       const hasWanted = tasks.some(({ index }) => this.#delivery.wanted.has(index));
       this.#delivery.fail(tasks, error);
       if (signal.reason !== CANCELLED && tasks.some(({ isWithdrawn }) => !isWithdrawn)) {
-        const why = signal.aborted ? ABANDONED.message : describeError(error).message;
+        const why = describeError(error).message;
         warn(options, `The results of job ${job.id} are not confirmed on the chain. ${why}`);
       }
       if (hasCode(error, "JOB_UNKNOWN")) {

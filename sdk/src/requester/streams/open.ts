@@ -1,4 +1,5 @@
 import { inputRegion, parseInputRegion, type TaskInput as Task } from "@conun/vm";
+import { hexlify, randomBytes } from "ethers";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
@@ -11,7 +12,6 @@ import { warn } from "../request/accept.ts";
 import { runJob } from "../run/run-job.ts";
 import type { RunEvent } from "../run/types.ts";
 import { StreamEngine } from "./engine.ts";
-import { linkFor } from "./lab.ts";
 import type {
   ScheduledStart,
   StreamListeners,
@@ -73,15 +73,15 @@ export async function openStream(
     onFailed: (index, error) => take(index)?.reject(error),
   };
   const scheduled = await schedule?.({ program, options }, listeners);
-  const onMarket = async (): Promise<StreamEngine> => {
+  const onMarket = (): StreamEngine => {
     const own = {
       ...options,
       seed: scheduled?.seed ?? options.seed,
-      stream: await linkFor(conun.client, program, options),
+      stream: { id: hexlify(randomBytes(10)).slice(2) },
     };
     return new StreamEngine({ conun, program, options: own, follow: following(conun, options), ...listeners });
   };
-  const opened = scheduled ?? (await onMarket());
+  const opened = scheduled ?? onMarket();
   let starting: Promise<StreamRunner> | undefined;
   const engineFor = async (first?: Task): Promise<StreamRunner> =>
     opened instanceof StreamEngine ? opened : ((first && (await opened.start(first))) ?? onMarket());

@@ -1,42 +1,19 @@
 /** Posts the jobs of a stream out of its budget. */
 
-import pRetry from "p-retry";
 import { isContractError } from "../../errors/contracts.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";
-import { SEARCHED } from "../plan/input-secrets.ts";
 import { Posting } from "../posting/posting.ts";
 import type { StreamBudget } from "./budget.ts";
 import type { PostedTasks } from "./jobs.ts";
-import type { Seal } from "./schedule.ts";
-import { sealOptions } from "./terms.ts";
 import type { StreamParts, StreamTask } from "./types.ts";
-import type { Unsealed } from "./unsealed.ts";
-
-/** Another program may hold the quota for a moment. */
-const SEAL_RETRIES = { retries: 4, minTimeout: 5_000, factor: 1 } as const;
 
 /** Posting such a job again could pay its tasks twice. */
 const mayBePosted = (error: unknown): boolean =>
   error instanceof ConunError && !isContractError(error) && error.details.jobId !== undefined;
 
-export async function postSeal(
-  { conun, program }: StreamParts,
-  budget: StreamBudget,
-  { terms }: Unsealed,
-  seal: Seal,
-): Promise<PostedTasks> {
-  const { tasks } = seal;
-  const planned = sealOptions(terms, seal);
-  const hold = budget.hold(planned.budget);
-  const inputs = tasks.map(({ input }) => input);
-  const post = async () => conun.submit(await conun.prepare(program, inputs, { ...planned, ...SEARCHED }));
-  const job = await pRetry(post, { ...SEAL_RETRIES, shouldRetry: ({ error }) => !mayBePosted(error) });
-  return { job, tasks, hold, isSeal: true };
-}
-
-/** Posts tasks that no worker has. @param granted The job's budget, if the stream has one. */
+/** @param granted The job's budget, if the stream has one. */
 export async function postBacklog(
   { conun, program, options, plan }: StreamParts,
   budget: StreamBudget,
@@ -53,7 +30,7 @@ export async function postBacklog(
     // No signal interrupts the transaction: a job that is on its way must be known, so that it is cancelled.
     const hooks = { follows: true, signal: new AbortController().signal };
     const job = await new Posting(conun, work).post(await plan?.(inputs, granted), hooks);
-    return { job, tasks, hold: early ?? budget.hold(job.spec.budget), isSeal: false };
+    return { job, tasks, hold: early ?? budget.hold(job.spec.budget) };
   } catch (error) {
     if (!mayBePosted(error)) early?.charge(0n, 0n);
     throw error;

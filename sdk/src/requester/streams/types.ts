@@ -9,7 +9,7 @@ import type { RunSummary } from "../run/types.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { StreamLink } from "../track/stream-link.ts";
 
-/** The result of a stream's task. `index` counts the tasks of the stream. It may arrive before any job has the task. */
+/** The result of a stream's task. `index` counts the tasks of the stream. */
 export type StreamResult = Omit<TaskResult, "batch" | "root" | "final">;
 
 /** `assurance` holds for all of the stream's jobs, and `audits` is their sum. */
@@ -28,23 +28,9 @@ export interface StreamTask {
   readonly addedAt: number;
   /** Whether it was cancelled or has failed, so that no result is handed out. */
   isWithdrawn: boolean;
-  /** How often a worker has given it back. */
-  returns: number;
-  direct?: DirectRun | undefined;
-}
-
-/** A task that was sent straight to a worker. */
-export interface DirectRun {
-  /** The operator, in lower case. */
-  readonly holder: string;
-  readonly sentAt: number;
-  /** Whether its result can come only through a job. */
-  needsJob?: boolean;
-  delivered?: { readonly digest: string; readonly steps: bigint; readonly at: number };
 }
 
 export interface Following {
-  readonly isSeal: boolean;
   readonly onResult: (result: TaskResult) => Promise<void>;
   readonly signal: AbortSignal;
 }
@@ -77,7 +63,7 @@ export interface StreamParts extends StreamListeners {
   readonly program: LoadedProgram;
   /** Of all jobs. The budget is for all of them together, and the signal cancels the stream. */
   readonly options: MapOptions & { readonly stream: StreamLink };
-  /** Further options of a job whose tasks no worker has yet. */
+  /** Further options of a job. */
   readonly plan?: (inputs: readonly TaskInput[], budget: bigint | undefined) => Promise<EstimateOptions | undefined>;
   /** Runs a job until its results are checked. */
   readonly follow: (job: Job, following: Following) => Promise<RunSummary>;

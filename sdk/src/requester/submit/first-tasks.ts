@@ -4,11 +4,10 @@ import { mapAtOnce } from "../../concurrent.ts";
 import { describeError } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { lab } from "../../extensions/requester.ts";
 import { hasStoredOutput } from "../../files/stored-output.ts";
 import { plainLog } from "../../logs/lines.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
-import type { BatchState, JobState } from "../../protocol/state.ts";
+import type { JobState } from "../../protocol/state.ts";
 import { failureReason, limitOf, splitLog } from "../../runtimes/container-result.ts";
 import { authorsOf } from "../pools/authors.ts";
 import { fitnessFor } from "../pools/fitness.ts";
@@ -95,18 +94,10 @@ export class FirstTaskWatch implements JobGuard {
     const state = await this.#job.state();
     this.#isOver = !(await this.#hasOnlyFailures(state, read));
     if (this.#isOver || this.#failures < LEAST_FAILURES || !(await this.#hasEnoughAuthors())) return false;
-    this.#awaited ??= await this.#startedBatches(state);
+    this.#awaited ??= new Set(state.batches.keys());
     const offline = this.#offlineIn(state);
-    // A leased batch reaches the chain with its result. If its lease lapses, it is the next to be handed out.
-    const isRunning = (batch: BatchState | undefined): boolean =>
-      batch === undefined || holdersOf(batch).some((operator) => !offline.has(operator));
-    return ![...this.#awaited].some((batch) => isRunning(state.batches.get(batch)));
-  }
-
-  /** The chain is read last, because a batch leaves the mailbox once it is claimed. */
-  async #startedBatches(state: JobState): Promise<Set<bigint>> {
-    const leased = await lab.leasedBatches(this.#job.client, state);
-    return new Set([...leased, ...(await this.#job.state()).batches.keys()]);
+    const awaited = [...this.#awaited].flatMap((batch) => state.batches.get(batch) ?? []);
+    return awaited.flatMap(holdersOf).every((operator) => offline.has(operator));
   }
 
   /** A batch that cannot be read may hold a success. */

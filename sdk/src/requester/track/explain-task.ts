@@ -4,7 +4,6 @@ import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { answered } from "../../errors/revert.ts";
-import { lab } from "../../extensions/requester.ts";
 import { current, isBatchEvent, untouched } from "../../protocol/batch.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -42,9 +41,7 @@ export async function explainTask(
     return { time, event: event.name, text: sentence(event, judged), told: event, transaction, block, gasUsed, cost };
   });
   const now = await chainTime(client, signal);
-  const recorded = stageOf(batch, now);
-  const isOffered = recorded === "waiting" && !isOver(state, now);
-  const stage = isOffered && (await lab.leasedBatches(client, state, signal)).includes(number) ? "claimed" : recorded;
+  const stage = stageOf(batch, now);
   return { task, batch, stage, waitsFor: waitsFor(stage, batch, state, now), timeline, paid: batch.paid ?? 0n };
 }
 
@@ -72,7 +69,5 @@ function waitsFor(stage: Stage, batch: BatchState, state: JobState, now: number)
   }
   const unclaimable = stage === "waiting" && whyUnclaimable(state, batch, now);
   if (unclaimable) return `Nothing: ${unclaimable}`;
-  if (stage !== stageOf(batch, now))
-    return "The worker that has leased it to finish. If that worker is lost, another one takes it.";
   return stage === "refunded" ? `${WAITS_FOR.refunded} ${whyUnsolved(state.spec, batch)}` : WAITS_FOR[stage];
 }

@@ -79,9 +79,6 @@ export interface Candidate {
   readonly kept?: JobState | undefined;
 }
 
-/** The published results of a batch, if they need no download. */
-export type KnownResults = (candidate: Candidate) => readonly TaskResult[] | undefined;
-
 /**
  * The roots whose outputs to fetch: the accepted ones; before, if that is wanted, what most have revealed of a batch.
  * Workers hand out outputs of votes only once these have a quorum.

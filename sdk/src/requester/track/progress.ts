@@ -1,12 +1,11 @@
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
-import { batchRange } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 
 /** How far a job is. All counts are of tasks, each task in one stage. */
 export interface Progress {
   readonly tasks: number;
-  /** Nobody has claimed them, or leased them in a trusted lab. */
+  /** Nobody has claimed them. */
   readonly waiting: number;
   /** Somebody computes them. */
   readonly claimed: number;
@@ -65,11 +64,6 @@ export function isOver({ closed, spec }: Pick<JobState, "closed" | "spec">, now:
 
 /** How far a job is. @param now Unix seconds. Pure. */
 export function progressOf(state: JobState, now: number): Progress {
-  return progressWithLeases(state, now, []);
-}
-
-/** @param leased The batches that workers run without a claim. */
-export function progressWithLeases(state: JobState, now: number, leased: readonly bigint[]): Progress {
   const counts: Record<Stage, number> = { waiting: 0, claimed: 0, committed: 0, revealed: 0, settled: 0, refunded: 0 };
   let touched = 0;
   for (const batch of state.batches.values()) {
@@ -78,13 +72,6 @@ export function progressWithLeases(state: JobState, now: number, leased: readonl
   }
   const tasks = Number(state.spec.taskCount);
   counts.waiting += tasks - touched;
-  for (const number of new Set(isOver(state, now) ? [] : leased)) {
-    const batch = state.batches.get(number);
-    if (batch && stageOf(batch, now) !== "waiting") continue;
-    const { count } = batchRange(state.spec, number);
-    counts.waiting -= count;
-    counts.claimed += count;
-  }
   const { funded, spent, closed, block } = state;
   const isAtWork = counts.claimed + counts.committed + counts.revealed > 0;
   const done = !isAtWork && (counts.waiting === 0 || isOver(state, now));

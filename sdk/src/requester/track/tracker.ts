@@ -7,7 +7,6 @@ import type { WriteOptions } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasCode } from "../../errors/has-code.ts";
 import { hasSoleValidator } from "../../extensions/rpc.ts";
-import { accessHeaders } from "../../http/invitations.ts";
 import { operations } from "../../outages/operation.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
@@ -19,7 +18,7 @@ import { getJobState } from "./job-state.ts";
 import type { Candidate } from "./outputs.ts";
 import { candidatesOf, Places } from "./outputs.ts";
 import type { Progress } from "./progress.ts";
-import { progressWithLeases } from "./progress.ts";
+import { progressOf } from "./progress.ts";
 import { Sponsoring } from "./sponsoring.ts";
 import type { WaitOptions } from "./waiting.ts";
 import { retryOptionsOf, StallTimeouts } from "./waiting.ts";
@@ -35,13 +34,9 @@ export interface Look {
 /** Seconds, from any start. */
 export const clock = (): number => performance.now() / 1000;
 
-/** While batches are leased and others wait, results come from the mailbox. */
-const LEASED_MS = 1_000;
-
 /** In the middle of a longer job nothing waits for the next block, so it is polled less often. */
-function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number, isLeased: boolean): number {
+function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number): number {
   if (progress === undefined || progress.closed || progress.waiting === 0) return pollingMs;
-  if (isLeased) return Math.max(pollingMs, LEASED_MS);
   const isMidway = progress.revealed + progress.settled > 0;
   return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
 }
@@ -51,8 +46,6 @@ const lostJob = (jobId: JobId): Error =>
     hint: "This happens when a network is restored from a backup, or started afresh. Run the same command or program again.",
   });
 
-type LeaseWatch = (state: JobState) => Promise<readonly bigint[]>;
-
 /** Reads one job from the chain. All who follow it share its polls, and only new blocks are read again. */
 export class JobTracker {
   readonly #client: Client;
@@ -60,26 +53,20 @@ export class JobTracker {
   /** The first block that can be about the job, if that is known. */
   readonly #fromBlock: number | undefined;
   readonly #sponsoring: Sponsoring | undefined;
-  readonly #watchLeases: () => Promise<LeaseWatch>;
   readonly #onPoll: (options: WaitOptions) => unknown;
   #state: JobState | undefined;
   /** The last poll, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
   #found: Look | undefined;
-  #leasesIn: LeaseWatch | undefined;
-  /** The leased batches that `#found` counts. */
-  #leased = "";
 
   /** @param onPoll Awaited after each poll. What it throws ends all following. */
   constructor(
     client: Client,
     { jobId, spec, log }: Pick<PostedJob, "jobId" | "spec"> & Partial<Pick<PostedJob, "log">>,
-    watchLeases: () => Promise<LeaseWatch>,
     onPoll: (options: WaitOptions) => unknown,
   ) {
     this.#client = client;
     this.#id = jobId;
-    this.#watchLeases = watchLeases;
     this.#onPoll = onPoll;
     this.#sponsoring = spec.project === ZERO_HASH ? undefined : new Sponsoring(client, spec);
     // After a reorganisation, it may be posted again in an earlier block.
@@ -137,8 +124,7 @@ export class JobTracker {
     const retrying = retryOptionsOf(this.#client, timeouts);
     const end = clock() + (timeouts.total ?? Infinity);
     const began = clock();
-    const pause = (): number =>
-      pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began, this.#leased !== "");
+    const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);
     for (; ; await nextLook(pause(), signal)) {
       const look = await throughOutage(() => this.#lookTogether(signal), signal, retrying).catch(
         async (error: unknown) => {
@@ -177,12 +163,8 @@ export class JobTracker {
     // By a later time what was done in between would seem to have run out.
     const block = newest.number === state.block ? newest : await blockAt(this.#client, state.block);
     const now = block?.timestamp ?? this.#found?.now ?? newest.timestamp;
-    const isInvited = this.#client.rpc?.health().some(({ url }) => accessHeaders(url).authorization);
-    if (isInvited) this.#leasesIn ??= await this.#watchLeases();
-    const leased = (await this.#leasesIn?.(state)) ?? [];
-    if (this.#found?.state !== state || this.#found.now !== now || this.#leased !== leased.join()) {
-      this.#leased = leased.join();
-      this.#found = { state, now, progress: progressWithLeases(state, now, leased) };
+    if (this.#found?.state !== state || this.#found.now !== now) {
+      this.#found = { state, now, progress: progressOf(state, now) };
     }
     return this.#found;
   }

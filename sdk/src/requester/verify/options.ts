@@ -44,7 +44,7 @@ export interface CheckOptions {
   readonly maxFeePerGas?: bigint | undefined;
   /** Called when a job that checks or redoes tasks is posted. */
   readonly onPosted?: ((posted: PostedCheck) => void) | undefined;
-  /** Called when the checks of a job that rests on trust in a pool have ended, or a lab's member has streamed a wrong result. */
+  /** Called when the checks of a job that rests on trust in a pool have ended. */
   readonly onVerdict?: ((verdict: PoolVerdict) => void) | undefined;
   /** Tasks that were run here before; if left out, those that were measured when this `Job` was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
@@ -70,8 +70,6 @@ export interface CheckOptions {
   readonly isLocal?: boolean | undefined;
   /** @internal Whether the job's auditors are not drawn by lot. */
   readonly lacksLottery?: boolean | undefined;
-  /** @internal Whether the reader closes the job once it has all results. */
-  readonly closesJob?: boolean | undefined;
   /** Called with a batch that is handed out from a backup. */
   readonly onBackup?: ((batch: number) => void) | undefined;
   /** Such batches of an earlier look at the job. They are computed again if the job ends without a result for them. */
@@ -112,7 +110,7 @@ export interface PostedCheck {
 export interface PoolVerdict {
   /**
    * - `passed`: every member that contributed was checked, and agreed.
-   * - `corrected`: the `liars` were outvoted, and their tasks redone; or the chain's results have replaced streamed ones.
+   * - `corrected`: the `liars` were outvoted, and their tasks redone.
    * - `unchecked`: checks are off, or no other member can run the job.
    * - `unreproducible`: outputs differ from run to run, so checks say nothing.
    * - `disputed`: the `suspects` disagree, and no further run could decide it.

@@ -1,6 +1,6 @@
 import { type Address, NOBODY } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
-import { ORDINARY_STEPS, threadSeconds } from "../../protocol/speeds.ts";
+import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { holdersOf, watchOffline } from "../track/liveness.ts";
 
@@ -18,26 +18,20 @@ export class OverdueBatches {
   readonly #durations: number[] = [];
   readonly #signal: AbortSignal;
   readonly #onlyOffline: boolean;
-  readonly #isLeased: boolean;
   #offlineIn: ((state: JobState) => ReadonlySet<Address>) | undefined;
 
-  /**
-   * @param onlyOffline Whether a slow worker is waited for as long as it is online.
-   * @param isLeased Whether batches are computed before they are claimed, so that only their steps show their duration.
-   */
-  constructor(signal: AbortSignal, onlyOffline = false, isLeased = false) {
-    this.#isLeased = isLeased;
+  /** @param onlyOffline Whether a slow worker is waited for as long as it is online. */
+  constructor(signal: AbortSignal, onlyOffline = false) {
     this.#onlyOffline = onlyOffline;
     this.#signal = signal;
   }
 
   /** Something has happened to a batch. */
-  see({ batch, status, assignments }: BatchState, hasResult: boolean, now: number): void {
+  see({ batch, status }: BatchState, hasResult: boolean, now: number): void {
     const startedAt = this.#open.get(batch)?.startedAt;
     if (!hasResult && status === "open") this.#open.set(batch, { startedAt: startedAt ?? now, changedAt: now });
     else this.#open.delete(batch);
-    const byWork = this.#isLeased ? assignments.map(({ totalSteps = 0n }) => threadSeconds(totalSteps)) : [];
-    if (hasResult && startedAt !== undefined) this.#durations.push(Math.max(now - startedAt, ...byWork));
+    if (hasResult && startedAt !== undefined) this.#durations.push(now - startedAt);
     if (this.#durations.length > RECENT) this.#durations.shift();
   }
 

@@ -19,7 +19,7 @@ import { nodesOfResult } from "../track/nodes.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { Suspects } from "../track/suspects.ts";
-import type { StreamedBatch, TrustedLab } from "../track/trusted-lab.ts";
+import type { TrustedLab } from "../track/trusted-lab.ts";
 import type { Arrival, Drawn } from "./arrival.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
 import { checksFor, requireConfidence } from "./confidence.ts";
@@ -34,7 +34,6 @@ import { packLeaves, unpackLeaves } from "./packed-leaves.ts";
 import { PendingChecks } from "./pending-checks.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
 import { secret } from "./secret.ts";
-import { StreamedBatches } from "./streamed-batches.ts";
 import { Tally } from "./tally.ts";
 import type { Ticket } from "./task-queue.ts";
 
@@ -86,7 +85,6 @@ export class SpotChecker {
   readonly #checks: PendingChecks;
   readonly #findings: Findings;
   readonly #overdue: OverdueBatches | undefined;
-  readonly #streamed: StreamedBatches | undefined;
   readonly #fetching = pLimit(FETCHED_AT_ONCE);
   #state: JobState | undefined;
   /** The newest arrival of each batch. */
@@ -115,7 +113,6 @@ export class SpotChecker {
   #hasFailedCheck = false;
   #hasStarted = false;
   #isDrained = false;
-  #isFinished = false;
   #toldProgress = "";
 
   /** @throws ConunError `ARGUMENT_INVALID` for a share or a confidence that is none. */
@@ -132,14 +129,6 @@ export class SpotChecker {
     const trust = lab && { members: lab.members, tried: local.size + (options.running?.size ?? 0) };
     this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task), trust);
     this.#confidence = confidence === undefined ? undefined : this.#checksFor(confidence);
-    this.#streamed =
-      lab &&
-      new StreamedBatches({
-        ...options,
-        nameOf: lab.nameOf,
-        isDishonest: (member) => this.#dishonest.has(member.toLowerCase()),
-        distrust: (member) => this.#distrust(member),
-      });
     // Whoever has every task checked relies on no worker.
     const buy = share === 1 || options.isLocal ? undefined : options.buy;
     this.#checks = new PendingChecks(local, buy, job.signal, (owner) => this.#distrust(owner));
@@ -158,8 +147,7 @@ export class SpotChecker {
     });
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final;
-    this.#overdue =
-      backsUp || job.backsUpOffline ? new OverdueBatches(job.signal, !backsUp, lab !== undefined) : undefined;
+    this.#overdue = backsUp || job.backsUpOffline ? new OverdueBatches(job.signal, !backsUp) : undefined;
     job.signal.addEventListener("abort", () => local.stop());
     for (const owner of liars) this.#distrust(owner);
     if (job.final) return;
@@ -219,10 +207,10 @@ export class SpotChecker {
   tellProgress(isDelivered: boolean): void {
     const { timed, trouble } = this.#local;
     const recomputed = this.#compared.size;
-    const results = this.#counts.results + (this.#streamed?.auditedTasks ?? 0);
+    const { results } = this.#counts;
     const isComplete = isDelivered && this.isIdle && BigInt(results) === this.#job.spec.taskCount;
     const { bought } = this.#checks;
-    const counts = { ...this.#counts, results, recomputed, corrected: this.#corrected.size, bought };
+    const counts = { ...this.#counts, recomputed, corrected: this.#corrected.size, bought };
     const isAssured = this.isIdle && this.#duePart === 1 && !this.#hasFailedCheck;
     const depth = { ...this.#tally.depth, confidence: isAssured ? this.#options.confidence : undefined };
     const key = [...Object.values(counts), ...Object.values(depth), isComplete, trouble === undefined].join();
@@ -242,7 +230,6 @@ export class SpotChecker {
       else this.#computeAhead(batch);
       this.#confidence?.see(batch, arrival);
       this.#report(batch);
-      this.#streamed?.see(batch);
       this.#overdue?.see(batch, arrival !== undefined || candidateOf(state, batch, false) !== undefined, now);
     }
     if (!this.#hasStarted && changed.length > 0) this.#computeFixedSample();
@@ -251,23 +238,6 @@ export class SpotChecker {
     for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) {
       if (!this.#backups.has(batch) && !this.#arrivals.has(batch)) void this.#backUp(batch);
     }
-  }
-
-  /** Delivers a batch that a lab's machine has streamed, unless there is a reason to wait for the chain's record. */
-  preview(streamed: StreamedBatch): void {
-    const { member, published } = streamed;
-    const { batch } = streamed.batch;
-    const isKnown = this.#arrivals.has(batch) || this.#ownRoots.has(batch) || this.#streamed?.rootOf(batch);
-    const isDoubtful = (one: TaskResult): boolean =>
-      isOutOfSteps(one) || ((this.#local.has(one.index) || this.#local.isTrial(one.index)) && !this.#isEqual(one));
-    if (isKnown || this.#dishonest.has(member.toLowerCase()) || published.some(isDoubtful)) return;
-    if (this.#contradictsDelivered(streamed)) return;
-    this.#streamed?.add(streamed);
-    this.#streamed?.see(this.#stateOf(batch));
-    const place = { batch, root: streamed.root };
-    this.#tally.add(place, member.toLowerCase(), published.length);
-    for (const { index } of published) if (this.#local.has(index)) this.#tally.pass(place, index, false);
-    this.#job.emit(this.#marked(published, "unchecked"));
   }
 
   /** Takes the results that a worker has published for a batch. */
@@ -328,12 +298,10 @@ export class SpotChecker {
         this.#inBackground(() => this.#backUp(batch.batch));
       }
     }
-    this.#isFinished = true;
     this.drain();
-    this.#computeUnrecorded();
   }
 
-  /** Whether the reader has other results for the batch: streamed ones, or earlier ones that the chain knows nothing of. */
+  /** Whether the reader has earlier results for the batch that the chain knows nothing of. */
   #contradictsDelivered({ batch: { batch }, root }: Pick<Candidate, "batch" | "root">): boolean {
     const state = this.#stateOf(batch);
     const known = [undefined, root, ...state.assignments.map(({ resultRoot }) => resultRoot)];
@@ -341,13 +309,7 @@ export class SpotChecker {
       const earlier = this.#options.earlierRoot?.(this.#job.id, task);
       return !known.some((one) => one === earlier);
     };
-    return (this.#streamed?.rootOf(batch) ?? root) !== root || tasksOf(state).some(isUnknown);
-  }
-
-  #computeUnrecorded(): void {
-    for (const batch of this.#streamed?.owed ?? []) {
-      if (!this.#arrivals.has(batch)) this.#inBackground(() => this.#backUp(batch));
-    }
+    return tasksOf(state).some(isUnknown);
   }
 
   #isTrusted({ owners }: Arrival): boolean {
@@ -669,7 +631,6 @@ export class SpotChecker {
     this.#sampling.sawFraud();
     const arrivals = [...(this.#byOwner.get(owner) ?? [])].sort((a, b) => a.deadline - b.deadline || 0);
     for (const arrival of arrivals) this.#review(arrival);
-    if (this.#isFinished) this.#computeUnrecorded();
   }
 
   /** Computes an overdue batch here, and hands it out unless a worker's result comes first. */
@@ -683,16 +644,11 @@ export class SpotChecker {
       if (this.#arrivals.has(number) || this.#counted.has(number)) return;
       this.#options.onBackup?.(Number(number));
       this.#counts.backups += batch.count;
-      const streamed = this.#streamed?.rootOf(number);
-      if (streamed !== undefined) {
-        this.#tally.close({ batch: number, root: streamed });
-        for (const task of tasks) this.#compared.add(task);
-      }
       this.#count(batch);
       if (!isMeasured) {
         const root = toHex(resultTree(results.map((one, at) => leafOf(tasks[at] as number, one))).root) as ResultRoot;
         this.#ownRoots.set(number, root);
-        this.#deliver(
+        this.#job.emit(
           taskResults({ batch, root, final: false }, results).map((one) => ({ ...one, check: "recomputed" })),
         );
       }
@@ -716,11 +672,7 @@ export class SpotChecker {
     if (this.#arrivals.get(arrival.batch) !== arrival) return;
     this.#count(this.#stateOf(arrival.batch));
     const own = this.#ownRoots.get(arrival.batch);
-    this.#deliver(results.filter(({ root, check }) => check === "corrected" || root !== own));
-  }
-
-  #deliver(results: readonly TaskResult[]): void {
-    this.#job.emit(this.#streamed?.reconcile(results) ?? results);
+    this.#job.emit(results.filter(({ root, check }) => check === "corrected" || root !== own));
   }
 
   #count({ batch, count }: BatchState): void {

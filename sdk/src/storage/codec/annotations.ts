@@ -26,7 +26,7 @@ export const annotationFields = {
       vouched: z.optional(owners),
     }),
   ),
-  /** Set in a seal. For each task, the beginning of its operator's address and its number in the stream. */
+  /** Only read: releases up to 0.3.0 named the operator and the stream's number of each task that had already run. */
   seal: z.optional(z.array(z.tuple([z.string().check(z.regex(/^0x[0-9a-f]{10}$/)), count]))),
   /** Set in a later job of a long run: the run's first job, and the CID of this job's links. */
   continues: z.optional(z.strictObject({ run: jobId, links: z.string().check(z.maxLength(200)) })),

@@ -1,7 +1,7 @@
 import type { Executable, Executed, Execution } from "@conun/sdk/internal";
-import { abortable, steadyNow } from "@conun/sdk/internal";
+import { abortable } from "@conun/sdk/internal";
 import { checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
-import { continuesJob, loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
+import { continuesJob, loadParties, streamOfSalt, trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";
@@ -9,19 +9,15 @@ import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { LabShared } from "../directory-watch.ts";
-import { isCheck } from "../leases/leasable.ts";
 import type { Service } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import { StoredCheckpoint, type StoredCheckpointParts } from "./stored-checkpoint.ts";
 
 /** Other machines take a paused task over after this time, even if its last copy has not reached storage. */
 const HAND_OVER_MS = 120_000;
-const FRESH_MS = 60_000;
 
 interface CheckpointsParts extends Pick<LabShared, "client" | "directory" | "gate" | "log" | "signal"> {
   readonly containers: Pick<Containers, "askToSave" | "isPausing">;
-  /** Whether a job's mailbox has copies of its requester's tasks; undefined if it has not said. */
-  readonly hasAny: (job: JobView) => boolean | undefined;
 }
 
 /** A task of the lab's scheduler. */
@@ -44,6 +40,9 @@ interface Batch {
   readonly succeeded: Set<StoredCheckpoint>;
 }
 
+const isCheck = ({ spec }: JobView, { manifest }: Material): boolean =>
+  (manifest.exclude ?? []).length > 0 && streamOfSalt(spec.salt) === undefined;
+
 /** In a trusted lab, checkpoints go through storage, so that their tasks can move: docs/design/container-checkpoints.md. */
 export class Checkpoints extends Component<CheckpointsParts> implements Service {
   readonly #batches = new Map<Draft, Batch>();
@@ -59,7 +58,7 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
       const executable = task.executable ?? material.executable;
       const run: Executable["run"] = async (execution) => {
         const { job } = draft;
-        const origin = { continues: (id: string) => continuesJob(job.spec, id), hasAny: () => this.parts.hasAny(job) };
+        const origin = { continues: (id: string) => continuesJob(job.spec, id), hasAny: () => undefined };
         const checkpoints = this.#open({ job, pool, task: Number(task.index), ...origin }, execution);
         batch.tasks.push(checkpoints);
         const result = await executable.run({ ...execution, checkpoints });
@@ -94,30 +93,7 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
     }
   }
 
-  /** Whether another machine would continue a batch from a checkpoint. */
-  isStored(draft: Draft): boolean {
-    return this.#tasksOf(draft).some(({ name }) => name !== undefined);
-  }
-
-  /** The running time of a batch's tasks at the copies that this machine has uploaded; undefined without any. */
-  savedSeconds(draft: Draft): number | undefined {
-    const uploads = this.#tasksOf(draft).flatMap(({ uploaded }) => uploaded ?? []);
-    return uploads.length === 0 ? undefined : uploads.reduce((sum, { progress }) => sum + progress, 0);
-  }
-
-  /** Whether a batch would lose next to nothing if it moved now. */
-  hasJustSaved(draft: Draft): boolean {
-    const isFresh = ({ uploaded }: StoredCheckpoint): boolean =>
-      uploaded !== undefined && steadyNow() < uploaded.madeAt + FRESH_MS;
-    return this.#tasksOf(draft).filter(isFresh).length === draft.tasks;
-  }
-
-  /** Whether a paused batch is about to have a newer copy in storage. */
-  isHandingOver(draft: Draft): boolean {
-    return this.#batches.has(draft) && this.#expectsCopy(this.#tasksOf(draft));
-  }
-
-  /** The same for any scheduled task. */
+  /** Whether a paused scheduled task is about to have a newer copy in storage. */
   get isHandingOverScheduled(): boolean {
     return this.#scheduled.size > 0 && this.#expectsCopy([...this.#scheduled]);
   }
@@ -140,10 +116,6 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
     const flush = () => Promise.all(all().map((one) => one.flush(signal)));
     await Promise.all([flush(), abortable(this.parts.containers.askToSave(), signal).catch(() => undefined)]);
     if (!signal.aborted) await flush();
-  }
-
-  #tasksOf(draft: Draft): readonly StoredCheckpoint[] {
-    return this.#batches.get(draft)?.tasks ?? [];
   }
 
   #expectsCopy(tasks: readonly StoredCheckpoint[]): boolean {

@@ -80,8 +80,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     const { chainId, deployment } = this.parts.client;
     let claim: NonNullable<LogUpload["claim"]> | undefined;
     return () => {
-      // The mailbox's service takes the logs of a lease at once.
-      const slot = draft.held?.slot ?? (draft.lease && 0);
+      const slot = draft.held?.slot;
       if (slot !== undefined) claim ??= { chainId, market: deployment.market, batch: Number(draft.batch), slot };
       return claim ?? (draft.stage === "ended" ? "lost" : undefined);
     };

@@ -23,8 +23,8 @@ interface OwnReportParts
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly disk: Pick<DiskWatch, "isFull">;
   readonly isDraining: () => boolean;
-  /** What the tasks of streams occupy before they are sealed. */
-  readonly unsealed: () => Usage;
+  /** What the tasks of a lab's scheduler occupy. */
+  readonly scheduled: () => Usage;
   /** Whether the whole network runs on this machine. */
   readonly isLocal: boolean;
 }
@@ -59,7 +59,7 @@ export class OwnReport extends Component<OwnReportParts> {
   #resources(): Pick<WorkerReport, "threads" | "memory" | "gpus"> {
     const { computer, containers, drafts, preparer } = this.parts;
     const { capacity } = containers;
-    let used = this.parts.unsealed();
+    let used = this.parts.scheduled();
     for (const job of new Set(drafts.all.map((draft) => draft.job))) {
       const tasks = drafts.unfinished((draft) => draft.job === job);
       const needs = preparer.known(job)?.needs;

@@ -155,7 +155,6 @@ export class Reporter
       jobsInHand: this.#jobsInHand(),
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
       stopCost: this.parts.stopCost.wei?.toString(),
-      leased: drafts.all.filter(({ held, lease }) => lease !== undefined && held === undefined).length || undefined,
       waitingTasks,
       commitments: duties.waiting,
       unopened: duties.unopened,

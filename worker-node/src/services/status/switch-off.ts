@@ -1,4 +1,4 @@
-import { count, roughAmount, timeText } from "@conun/cli-kit/internal";
+import { roughAmount, timeText } from "@conun/cli-kit/internal";
 import { atRisk, leftOpen } from "./left-open.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
@@ -7,11 +7,6 @@ export const SAFE_TO_SWITCH_OFF = "it is safe to switch this machine off: no cla
 /** Whether the machine of a running worker can be switched off at no cost; if not, until when, and what is at risk. */
 export function switchOffText(status: WorkerStatus, now = Date.now() / 1000): string {
   const [open] = leftOpen(status, now, "if it goes off now, start it again");
-  const { leased } = status;
-  if (leased !== undefined) {
-    const loss = open ?? "if it goes off now, that work is repeated, at no cost in stake";
-    return `keep this machine on until it has finished ${count(leased, "leased batch", "leased batches")}; ${loss}${stopText(status)}`;
-  }
   if (open === undefined) return SAFE_TO_SWITCH_OFF;
   const safeAt = atRisk(status, now)?.safeAt;
   const until = safeAt === undefined ? "until its results are final" : `until ${timeText(safeAt)}`;

@@ -86,8 +86,6 @@ export interface WorkerStatus {
    * it is not known, and for a fleet coordinator, which keeps its claims.
    */
   readonly stopCost?: string | undefined;
-  /** Batches that are leased and not claimed; undefined if there are none. */
-  readonly leased?: number | undefined;
   /** Tasks of batches in hand that have not begun. */
   readonly waitingTasks?: number;
   readonly commitments: readonly Waiting[];

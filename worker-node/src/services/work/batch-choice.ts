@@ -23,7 +23,6 @@ import { batchesAhead } from "./claim-ahead.ts";
 import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
-import type { LeaseTaker, Leasing } from "./leasing.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
@@ -36,8 +35,6 @@ export type { Choice };
 const SURPRISE = 2;
 /** Turns for which one claim of short container tasks should last. */
 const CONTAINER_TURNS_AHEAD = 2;
-/** The same in seconds for one request to a mailbox. */
-const LEASE_SECONDS_AHEAD = 1.5;
 /** Milliseconds after which a budget that was short is looked at again, where no event has told that some came back. */
 const SHORT_MS = 16_000;
 
@@ -49,8 +46,8 @@ interface Plan extends Pace {
   readonly mayClaim: boolean;
 }
 
-/** What a job may take: only its audits, the fewest container batches that pay, all that fit, or others' overdue leases. */
-type Scope = "audits" | "fewest" | "all" | "repeats";
+/** What a job may take: only its audits, the fewest container batches that pay, or all that fit. */
+type Scope = "audits" | "fewest" | "all";
 
 const NONE: ReadonlySet<bigint> = new Set();
 
@@ -72,8 +69,6 @@ export class BatchChoice extends Component<
   > & {
     readonly preparer: Preparer;
     readonly order: ClaimOrder;
-    readonly leases: Pick<Leasing, "isContended" | "of">;
-    readonly leaseChoice: LeaseTaker;
     readonly turns: SegmentTurns;
     readonly profit: Profit;
     readonly blocks: BlockMaker;
@@ -119,26 +114,11 @@ export class BatchChoice extends Component<
     const { fillTimeout } = await account.parameters();
     const least = profit.least(prepared, await profit.stepPrice(prepared));
     const { needs } = prepared;
-    // A mailbox may grant any number of batches, so each has to pay by itself.
-    const leases = least === 1 && !onlyAudits ? this.parts.leases.of(prepared) : undefined;
-    if (leases !== undefined && scope === "all") {
-      // Audits are drawn on chain, and lapse soon.
-      const audits = drawn.size === 0 ? [] : await this.#choose(prepared, held, "audits", undefined);
-      if (audits.some(({ slots }) => slots.length > 0)) return audits;
-    }
-    const hasLateAudit = () => leases === undefined && order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
+    const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const plan = needs
-      ? this.#planReserved(prepared, needs, least, scope, leases !== undefined)
+      ? this.#planReserved(prepared, needs, least, scope)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
-    const repeats = scope === "repeats";
-    // A batch is repeated only once, so its copy must not wait in a queue.
-    const most =
-      repeats && !needs ? Math.max(1, Math.ceil(this.#freeCores(job, () => true) / job.spec.batchSize)) : Infinity;
-    const limit = "reason" in plan ? plan : this.room(prepared, held, Math.min(most, plan.batches));
-    if (leases !== undefined) {
-      const isLong = "isLong" in plan && plan.isLong;
-      return this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats, isLong });
-    }
+    const limit = "reason" in plan ? plan : this.room(prepared, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
       return [];
@@ -195,11 +175,8 @@ export class BatchChoice extends Component<
 
   /** Overdue batches of other workers to run on idle cores. Nothing is claimed until there is a result. */
   async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
-    const { leases, order, preparer, profit } = this.parts;
+    const { order, preparer, profit } = this.parts;
     const { job } = prepared;
-    const mayStart = (): boolean => prepared.needs !== undefined || this.#freeCores(job, () => true) > 0;
-    if (leases.of(prepared)?.isWorthAsking(true) && !leases.isContended && mayStart())
-      return (await this.#choose(prepared, held, "repeats", undefined))[0];
     if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(job, () => true);
     if (idle <= 0) return undefined;
@@ -230,7 +207,7 @@ export class BatchChoice extends Component<
    * The same as {@link #plan} for tasks that reserve their resources. A batch is claimed only when it can start, and only if it
    * ends in time even when each task reaches its time limit. Once tasks have proved short, further batches come with it.
    */
-  #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope, isLeased: boolean): Plan | Refusal {
+  #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope): Plan | Refusal {
     const { clock, config, drafts, preparer, reservations } = this.parts;
     const { job, postedAt } = prepared;
     const { commitTimeout, postingDeadline } = job.spec;
@@ -253,11 +230,8 @@ export class BatchChoice extends Component<
     let batches = Math.min(AT_ONCE, Math.max(least, scope === "fewest" ? 1 : Math.ceil(free / tasks)));
     while (batches > 0 && !isInTime(batches)) batches--;
     if (batches === 0) return refuse("waiting", "too few resources are free to finish a batch in time");
-    const seconds = isLeased ? LEASE_SECONDS_AHEAD : CONTAINER_TURNS_AHEAD * preparer.longSeconds;
-    const ahead =
-      scope === "repeats"
-        ? 0
-        : batchesAhead(prepared, drafts.all, free, Math.min(config.work.lookahead_seconds, seconds));
+    const seconds = CONTAINER_TURNS_AHEAD * preparer.longSeconds;
+    const ahead = batchesAhead(prepared, drafts.all, free, Math.min(config.work.lookahead_seconds, seconds));
     return { ...pace, isBusy: false, mayClaim: true, batches: Math.min(AT_ONCE, batches + ahead) };
   }
 

@@ -5,7 +5,7 @@ import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
 import { type Computed, type Computes, checkOutputBytes } from "../../runtime/computer.ts";
-import { keyInJob, type Outcome, type Task } from "../../runtime/execute.ts";
+import type { Outcome, Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
@@ -18,18 +18,10 @@ import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
-import type { Leasing } from "./leasing.ts";
 import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts";
 
 /** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
 const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
-
-/** Tasks that have begun before their job was posted, and what waits for their outcomes. */
-export interface Continuation extends Pick<Computes, "run"> {
-  readonly tasks: readonly Task[];
-}
-
-type Continue = (tasks: readonly Task[]) => Continuation | undefined;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
@@ -38,7 +30,6 @@ export class BatchRunner extends Component<
     readonly preparer: Preparer;
     readonly checkpoints: { attach(tasks: readonly Task[], draft: Draft, material: Material): readonly Task[] };
     readonly withOutputFiles: (task: Task, draft: Draft) => Task;
-    readonly leases: Pick<Leasing, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
     readonly labels?:
@@ -56,13 +47,13 @@ export class BatchRunner extends Component<
     this.#early.set(draft, result);
   }
 
-  async run(draft: Draft, prepared: PreparedJob, begun?: Continue): Promise<void> {
+  async run(draft: Draft, prepared: PreparedJob): Promise<void> {
     const { log, preparer, taskLogs, wake } = this.parts;
     draft.run();
     try {
       const early = this.#early.get(draft);
       this.#early.delete(draft);
-      const result = await (early ?? this.#result(draft, prepared, begun));
+      const result = await (early ?? this.#result(draft, prepared));
       draft.abort.signal.throwIfAborted();
       draft.finish(result);
       const { job, batch } = draft;
@@ -72,7 +63,6 @@ export class BatchRunner extends Component<
     } catch (error) {
       const stopped = draft.abort.signal.aborted;
       if (draft.stage === "running") draft.drop(describeError(error).message);
-      if (!stopped && draft.lease !== undefined) this.parts.leases.noteFailure(draft);
       if (!stopped) this.failed(prepared, error);
     }
     wake();
@@ -129,9 +119,9 @@ export class BatchRunner extends Component<
     else if (isOwnFailure(error)) preparer.suspend(job.id, refuse("host-failure", told.message));
   }
 
-  async #result(draft: Draft, prepared: PreparedJob, begun?: Continue): Promise<DraftResult> {
+  async #result(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
     // Seats and phones have books, which are written while a batch runs.
-    const compute = () => this.#compute(draft, prepared, begun);
+    const compute = () => this.#compute(draft, prepared);
     return (await this.#kept(draft)) ?? this.#withRoom(compute, ROOM_MS.computing, draft.abort.signal);
   }
 
@@ -143,22 +133,20 @@ export class BatchRunner extends Component<
     return (await bundles.has(entry.bundle)) ? entry : undefined;
   }
 
-  async #compute(draft: Draft, prepared: PreparedJob, begun: Continue | undefined): Promise<DraftResult> {
+  async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
     const { bundles, checkpoints, computer, config, doubts, labels, preparer, taskLogs, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
     const taskSeconds = prepared.timing === "unknown" ? {} : { taskSeconds: prepared.taskSeconds };
-    const stored = await preparer.tasks(prepared, batch, abort.signal);
-    const continued = begun?.(stored);
-    const tasks = continued?.tasks ?? stored;
+    const tasks = await preparer.tasks(prepared, batch, abort.signal);
     const unknown = tasks.filter(({ index }) => !known.has(index));
     // A replay gives the log of a deterministic task.
     const fresh = isDeterministic(prepared)
       ? unknown
       : taskLogs
           .attach(checkpoints.attach(unknown, draft, material), draft, material)
-          .map((task) => this.parts.withOutputFiles({ ...task, key: keyInJob(job, task.index) }, draft));
+          .map((task) => this.parts.withOutputFiles(task, draft));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => draft.taskStarted();
@@ -178,7 +166,7 @@ export class BatchRunner extends Component<
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, needs, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
     const { outcomes, coreSeconds, nodes }: Computed =
-      fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await (continued ?? computer).run(run);
+      fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));
     for (const { index } of tasks) known.delete(index);
@@ -192,8 +180,6 @@ export class BatchRunner extends Component<
     const taskNodes = tasks.map(({ index }) => nodeOf.get(index));
     labels?.record(job, batch, resultRoot, taskNodes);
     doubts.computed(name);
-    if (draft.lease !== undefined && !doubts.has(job.id, batch, name))
-      await this.parts.leases.deliver(draft, { resultRoot, totalSteps, bundle });
     return { resultRoot, totalSteps, bundle: name };
   }
 

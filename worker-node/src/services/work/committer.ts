@@ -28,15 +28,12 @@ import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
-import type { Leasing } from "./leasing.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Retries } from "./retries.ts";
 
 /** Slots in one transaction, at most. */
 const GROUP = 16;
-/** Nobody races for leased batches, and their results have been delivered, so more of them share a transaction. */
-const LEASED_GROUP = 32;
 /** Milliseconds within which container batches count as started together, and for which a result waits for the others. */
 const SIBLING_MS = 500;
 
@@ -49,7 +46,6 @@ export class Committer
     > & {
       readonly deliveries: Pick<Deliveries, "askAhead">;
       readonly doubts: Pick<Doubts, "has">;
-      readonly leases: Pick<Leasing, "gathers">;
       readonly preparer: Pick<Preparer, "known" | "longSeconds">;
       readonly profit: Profit;
       readonly publisher: Pick<Publisher, "publish">;
@@ -70,8 +66,7 @@ export class Committer
       const [short, held] = [true, false].map((isShort) =>
         computed.filter((draft) => (draft.held === undefined) === isShort),
       ) as [Draft[], Draft[]];
-      const gathers = short.length < LEASED_GROUP && this.parts.leases.gathers(job, short);
-      if (!gathers && !this.parts.profit.waitsForMore(job, short))
+      if (!this.parts.profit.waitsForMore(job, short))
         this.#begin(job, "claimAndCommit", short, (some) => this.#commitShort(job, some));
       this.#begin(job, "commit", held, (some) => this.#commitHeld(job, some));
       const failed = drafts.filter(({ stage }) => stage === "failed");
@@ -134,15 +129,14 @@ export class Committer
     const { drafts, preparer, retries, wake } = this.parts;
     const key = `${job.id}/${kind}`;
     const { needs, taskSeconds = 0 } = preparer.known(job) ?? {};
-    // Container batches always count as long, because they are claimed or leased first.
+    // Container batches always count as long, because they are claimed first.
     const hasShortTasks = needs !== undefined && taskSeconds < preparer.longSeconds;
     const isComing = (draft: Draft) =>
       draft.job === job && (hasShortTasks ? draft.isActive : draft.stage === "running" && !draft.isLong);
-    const limit = due.every(({ lease }) => lease !== undefined) ? LEASED_GROUP : GROUP;
-    const more = due.length < limit && drafts.all.some(isComing);
+    const more = due.length < GROUP && drafts.all.some(isComing);
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
     if (needs !== undefined && this.#awaitsSibling(due)) return;
-    const group = due.slice(0, limit);
+    const group = due.slice(0, GROUP);
     for (const draft of group) draft.send();
     this.#throttle.take(key);
     void send(group)
@@ -179,13 +173,11 @@ export class Committer
     if (entries.length === 0) return;
     if (!paysFor(chosen)) return retries.unpaid(chosen, profit.waitsForMore(job, chosen));
     journal.commit(...entries);
-    const uploadsFirst = restsOnPool(job.spec) && chosen.some(({ lease }) => lease !== undefined);
-    const onSent = uploadsFirst ? await this.#uploadFirst(job, entries) : undefined;
     const claims = entries.map(({ batch, slot, turn, commitment }) => ({ batch, slot, turn, commitment }));
     const facts = { job: job.id, batches: claims.length };
     const { events } = await outbox.send(
       claimFreeAndCommit,
-      { spec: job.spec, claims, onSent },
+      { spec: job.spec, claims },
       "claimed and committed",
       facts,
     );
@@ -226,10 +218,7 @@ export class Committer
    */
   async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<(() => void) | undefined> {
     const { clock, deliveries, drafts, publisher, signal } = this.parts;
-    const ofLease = Math.min(job.spec.postingDeadline, clock.now() + job.spec.commitTimeout);
-    const deadlines = drafts.all
-      .filter((draft) => draft.job === job)
-      .flatMap(({ held, lease }) => held?.deadline ?? (lease ? ofLease : []));
+    const deadlines = drafts.all.filter((draft) => draft.job === job).flatMap(({ held }) => held?.deadline ?? []);
     const seconds = (Math.min(...deadlines) - clock.now() - margin(job.spec.commitTimeout)) / 2;
     if (seconds <= 0) return undefined;
     const uploads = entries.filter(({ stored }) => !stored).map((entry) => publisher.publish(job, entry));

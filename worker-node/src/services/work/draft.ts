@@ -56,9 +56,6 @@ export interface DraftResult {
   readonly bundle: string;
 }
 
-/** Whether a mailbox has granted a free batch, or one that is overdue at another worker. */
-export type LeaseKind = "first" | "repeat";
-
 /** What a draft begins with: as computed if it has a result, else with what its mode has first. */
 export interface DraftStart {
   readonly job: JobView;
@@ -68,7 +65,6 @@ export interface DraftStart {
   /** Whether it outlasts a turn. */
   readonly isLong?: boolean;
   readonly result?: DraftResult;
-  readonly lease?: LeaseKind | undefined;
 }
 
 /**
@@ -83,7 +79,6 @@ export class Draft {
   readonly tasks: number;
   readonly mode: Mode;
   readonly isLong: boolean;
-  readonly lease: LeaseKind | undefined;
   readonly abort = new AbortController();
   /** Tasks that began, and that ended with a result. */
   started = 0;
@@ -94,8 +89,6 @@ export class Draft {
   lastStartedAt = 0;
   /** Whether a claim is on its way that was sent after its tasks had started. Its commitment waits for that. */
   awaitsClaim = false;
-  /** Whether an output waits for a claim, without which storage takes no files. */
-  needsClaim = false;
   /** Whether an output waits for room in storage. */
   waitsForStorage = false;
   /** Commitments that others were faster than. */
@@ -111,13 +104,12 @@ export class Draft {
   #busy = { seconds: 0, at: 0, tasks: 0 };
   #waitsAt: number | undefined;
 
-  constructor({ job, batch, tasks, mode, isLong = false, lease, result }: DraftStart, onEnd: () => void) {
+  constructor({ job, batch, tasks, mode, isLong = false, result }: DraftStart, onEnd: () => void) {
     this.job = job;
     this.batch = batch;
     this.tasks = tasks;
     this.mode = mode;
     this.isLong = isLong;
-    this.lease = lease;
     this.#onEnd = onEnd;
     this.#result = result;
     if (result !== undefined) this.#stage = "computed";

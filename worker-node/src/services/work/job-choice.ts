@@ -143,11 +143,11 @@ export class JobChoice extends Component<JobChoiceParts> {
       return refuse(most[0] as RefusalReason, count(most[1], "batch", "batches"));
     }
     const known = preparer.known(job);
-    return (known && this.lateRefusalOf(known)) ?? preparer.get(job);
+    return (known && this.#lateRefusalOf(known)) ?? preparer.get(job);
   }
 
   /** What may have changed since a job was prepared, such as its user's invitation. */
-  lateRefusalOf({ job, needs, material }: Pick<PreparedJob, "job" | "needs" | "material">): Refusal | undefined {
+  #lateRefusalOf({ job, needs, material }: Pick<PreparedJob, "job" | "needs" | "material">): Refusal | undefined {
     const { containers } = this.parts;
     return this.#drained() ?? (needs && containers.lateRefusalOf(job.spec, needs, material.executable.traits));
   }

@@ -11,7 +11,6 @@ import type { BatchChoice } from "./batch-choice.ts";
 import { claimsSharedBatches } from "./claim-risk.ts";
 import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
-import type { Leasing } from "./leasing.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 
@@ -21,7 +20,6 @@ interface LateClaimsParts extends Pick<Shared, "account" | "config" | "drafts" |
   readonly batches: Pick<BatchChoice, "claimable">;
   readonly claims: Pick<NotedClaims, "add">;
   readonly committer: Pick<Committer, "claim">;
-  readonly leases: Pick<Leasing, "mustClaim">;
   readonly preparer: Pick<Preparer, "known" | "longSeconds" | "paceOf">;
   readonly profit: Pick<Profit, "isWorth">;
 }
@@ -38,13 +36,6 @@ export class LateClaims extends Component<LateClaimsParts> {
       const untouched = drafts.filter(({ batch }) => !job.batches.has(batch));
       if (this.#claimsUntouched(job, untouched.length)) await this.#claim(job, untouched);
     }
-  }
-
-  /** Leased batches are claimed also while the worker takes no new work. */
-  async round(): Promise<void> {
-    const { drafts, leases } = this.parts;
-    const due = drafts.all.filter((draft) => draft.lease && this.#mayClaim(draft) && leases.mustClaim(draft));
-    for (const [job, some] of Map.groupBy(due, (draft) => draft.job)) await this.#claim(job, some);
   }
 
   #mayClaim(draft: Draft): boolean {

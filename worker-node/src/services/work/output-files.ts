@@ -18,8 +18,7 @@ export function withOutputFiles(task: Task, draft: Draft, parts: Pick<Shared, "c
   const { job, batch } = draft;
   // A finished output waits for room as long as its claim lasts: any other worker would find none either.
   const storeFiles: Execution["storeFiles"] = async (paths, options) => {
-    // Tasks start with a lease, or while their claim is on its way.
-    draft.needsClaim = true;
+    // Tasks may start while their claim is on its way.
     while (draft.held === undefined) await sleep(CLAIM_POLL_MS, options.signal);
     const { slot, deadline } = draft.held;
     const claim = { batch: Number(batch), slot };

@@ -1,9 +1,7 @@
-import type { JobSpec } from "@conun/sdk";
 import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
 import type { LoadOptions } from "@conun/sdk/internal";
 import { mayHaveSegments, steadyNow, totalSteps } from "@conun/sdk/internal";
-import { keeperOf, lotteryBlocksOf, ORDINARY_STEPS } from "@conun/sdk/protocol";
-import type { JobManifest } from "@conun/sdk/storage";
+import { keeperOf, lotteryBlocksOf } from "@conun/sdk/protocol";
 import { isResumable } from "@conun/vm/internal";
 import PQueue from "p-queue";
 import { Newcomers } from "../../chain/newcomers.ts";
@@ -114,9 +112,6 @@ export class Preparer extends Component<
   > & {
     readonly capacity: () => Capacity;
     readonly pace: Pick<JobPace, "steps">;
-    readonly isLeasable: (job: JobView) => boolean;
-    /** Undefined for a job that seals no tasks of a stream. */
-    readonly sealedTasksIn: (spec: JobSpec, labels: Pick<JobManifest, "seal">) => JobView["sealed"];
   }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
@@ -398,9 +393,6 @@ export class Preparer extends Component<
     const refusal = judgeSpec(spec, this.policyOf({ material }), job);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
-    market.annotate(job.id, {
-      sealed: this.parts.sealedTasksIn(spec, material.privateJob?.labels ?? material.manifest),
-    });
     const hasLottery = lotteryBlocksOf(spec, await account.parameters()) > 0;
     const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork), hasLottery);
     const timing = await this.#firstTiming(job, material, cursor);
@@ -446,9 +438,6 @@ export class Preparer extends Component<
     const steps = SLICE_STEPS + (isSegment ? checkpointAllowance(task.input.length) : 0n);
     const isCut = task.limits.steps > steps;
     const inputBytes = tasks.reduce((sum, { input }) => sum + input.length, 0);
-    // A slice that is cut off is lost work. A lease promises no deadline, so the first batch can time the job instead.
-    if ((isCut || job.sealed) && !isSegment && this.parts.isLeasable(job))
-      return { ...assumedTiming(), inputBytes, known: new Map() };
     const isPartial = (outcome: Outcome): boolean => isCut && (isSegment ? isCutShort : isOutOfSteps)(outcome);
     const first = await this.#slice(task, steps, "now");
     const isCold = isPartial(first.outcome) && first.seconds > COLD_SECONDS;
@@ -510,14 +499,6 @@ export function longestSeconds({ job, material, stepsPerSecond }: PreparedJob): 
 }
 
 type Timing = Pick<PreparedJob, "timing" | "isCold" | "sample" | "taskSeconds" | "stepsPerSecond">;
-
-/** What a slice of a long task shows on an ordinary core. */
-function assumedTiming(): Timing {
-  const stepsPerSecond = Number(ORDINARY_STEPS);
-  const seconds = Number(SLICE_STEPS) / stepsPerSecond;
-  const sample = { seconds, steps: SLICE_STEPS, outputBytes: 0 };
-  return { timing: "unknown", sample, taskSeconds: seconds, stepsPerSecond };
-}
 
 /** A segment is expected to use its whole step limit. */
 function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes, isCold }: SegmentTiming): Timing {

@@ -29,7 +29,6 @@ interface ProducerParts
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
   readonly shares: FairShares;
-  readonly seals?: { withholds(job: JobView): boolean };
   readonly lateClaims: LateClaims;
   readonly runner: BatchRunner;
   readonly committer: Committer;
@@ -60,24 +59,23 @@ export class Producer extends Component<ProducerParts> implements Service {
     this.#draining = true;
   }
 
-  /** From now on nothing new is begun, and what is neither leased nor promised on chain is dropped. */
+  /** From now on nothing new is begun, and what is not promised on chain is dropped. */
   drain(): void {
     const { drafts, gate, windDown } = this.parts;
     this.takeNothingNew();
     // What stands still will not be finished in time. A hub that was just started has no seats yet: it goes on when it is back.
     const standsStill = gate.hold !== undefined && gate.hold.reason !== "no-seat";
     for (const draft of drafts.all) {
-      const isVain = (draft.held ?? draft.lease) === undefined || (standsStill && !windDown.keeps(draft));
+      const isVain = draft.held === undefined || (standsStill && !windDown.keeps(draft));
       if (isVain && draft.stage === "running") draft.drop("the worker stops");
     }
   }
 
-  /** Whether a batch is leased, is held on chain or about to be, or has a result that may still be committed. */
+  /** Whether a batch is held on chain or about to be, or has a result that may still be committed. */
   get unfinished(): boolean {
     return this.parts.drafts.all.some(
       // What waits for the job's budget may wait for a whole window.
-      ({ held, lease, stage, waitsForJob }) =>
-        held !== undefined || (stage === "running" ? lease !== undefined : !waitsForJob),
+      ({ held, stage, waitsForJob }) => held !== undefined || (stage !== "running" && !waitsForJob),
     );
   }
 
@@ -112,8 +110,7 @@ export class Producer extends Component<ProducerParts> implements Service {
     }
     if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.isStopping()) return;
     await this.parts.lateClaims.send();
-    const open = (await jobs.candidates()).filter(({ prepared }) => !this.parts.seals?.withholds(prepared.job));
-    const staked = shares.admit(open).flatMap((prepared) => {
+    const staked = shares.admit(await jobs.candidates()).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
       return held === undefined ? [] : [{ prepared, held }];
     });
@@ -144,13 +141,13 @@ export class Producer extends Component<ProducerParts> implements Service {
   }
 
   #begin(prepared: PreparedJob, choice: Choice, self: Self): void {
-    const { mode, isLong, lease, slots } = choice;
+    const { mode, isLong, slots } = choice;
     const { announcements, drafts } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
     prepared.servedAt = steadyNow();
     const begun = slots.map(({ batch }) =>
-      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong, lease }),
+      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong }),
     );
     if (isLong && announcements.concerns(prepared)) {
       void announcements.announce(prepared, begun).then(() => this.#start(prepared, begun, choice, self));

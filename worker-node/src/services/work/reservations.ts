@@ -18,8 +18,8 @@ interface ReservationsParts extends Pick<Shared, "drafts"> {
   readonly capacity: () => Capacity;
   readonly preparer: Pick<Preparer, "known">;
   readonly shares: Pick<FairShares, "owedBefore">;
-  /** What the tasks of streams occupy before they are sealed. */
-  readonly unsealed?: () => Usage;
+  /** What the tasks of a lab's scheduler occupy. */
+  readonly scheduled?: () => Usage;
 }
 
 /**
@@ -64,8 +64,8 @@ export class Reservations extends Component<ReservationsParts> {
 
   /** What the drafts of all jobs, or of one, reserve: for their running tasks, and for one that waits. */
   #held(only?: JobView): Usage {
-    const { capacity, drafts, preparer, unsealed } = this.parts;
-    const others = only === undefined ? unsealed?.() : undefined;
+    const { capacity, drafts, preparer, scheduled } = this.parts;
+    const others = only === undefined ? scheduled?.() : undefined;
     return drafts.all.reduce((sum, { job, isActive, tasks, done }) => {
       const needs = isActive && job === (only ?? job) ? preparer.known(job)?.needs : undefined;
       if (needs === undefined) return sum;

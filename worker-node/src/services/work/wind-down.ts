@@ -49,7 +49,7 @@ export class WindDown
   }
 
   /**
-   * While the worker stops: drops what is neither claimed nor leased, and gives back the batches whose results would not be revealed in time.
+   * While the worker stops: drops what is not claimed, and gives back the batches whose results would not be revealed in time.
    * A release costs at most a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
    *
    * @param seconds Left to compute and commit.
@@ -61,7 +61,7 @@ export class WindDown
     const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
     for (const draft of drafts.all) {
       if (draft.stage !== "running" && draft.stage !== "computed") continue;
-      const isAwaited = (draft.held ?? draft.lease) !== undefined;
+      const isAwaited = draft.held !== undefined;
       const canResume = this.keeps(draft);
       if (canResume) this.#checkpointed.add(draft);
       const canPublish = this.#checkpointed.has(draft) && secondsToExit > PUBLISHING_TURNS * preparer.longSeconds;

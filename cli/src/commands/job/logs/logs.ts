@@ -2,7 +2,6 @@ import type { Job, JobId, LogEntry } from "@conun/sdk";
 import {
   chainTime,
   countScheduledTasks,
-  leasesOf,
   type Names,
   type QueuedJob,
   readNames,
@@ -86,7 +85,7 @@ async function printLogs(
 async function countsOf(job: Job, names: Names, signal: AbortSignal): Promise<QueuedJob["tasks"]> {
   const { client } = job;
   const state = names.withStop(await job.state({ signal }));
-  return taskCounts(state, await chainTime(client, signal), await leasesOf(client, state, signal));
+  return taskCounts(state, await chainTime(client, signal));
 }
 
 function whyNoLogs(jobId: JobId, { total, waiting, running }: QueuedJob["tasks"]): string {

@@ -1,7 +1,7 @@
 /** Saves the results of an unfinished job that its lab has lost, as by a restore from a backup. */
 import { join } from "node:path";
 import { hasCode } from "@conun/sdk/internal";
-import { mayBeLeased } from "@conun/sdk/internal/status";
+import { isInTrustedLab } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { shortId } from "../job-id.ts";
@@ -33,7 +33,7 @@ export async function keepResultsOfLostJob(
   const run = state.runs.length - 1;
   const arrived = state.entries.filter((entry) => entry.run === run && entry.result !== undefined);
   const posting = arrived.length === 0 ? undefined : await unfinishedOn(conun.client, latestRun(state).id);
-  if (posting === undefined || !(await mayBeLeased(conun.client, posting.spec))) return;
+  if (posting === undefined || !(await isInTrustedLab(conun.client, posting.spec))) return;
   const { jobId } = posting;
   const isLost = await conun.attach(jobId, { signal }).then(
     () => false,

@@ -1,5 +1,5 @@
 /** Takes any number of requests to their end, over one connection. Each is a market job or a scheduled task. */
-import { addAbortListener, setMaxListeners } from "node:events";
+import { setMaxListeners } from "node:events";
 import { ConunError, describeError, type Job } from "@conun/sdk";
 import { hasCode, plainLog, sleep } from "@conun/sdk/internal";
 import { requireNotStopped, streamOfSalt } from "@conun/sdk/internal/pools";
@@ -31,11 +31,9 @@ const CANCEL_RETRIES = { retries: 2, minTimeout: 2_000 } as const;
 const TEMPORARY = ["DISK_FULL", "CHAIN_UNAVAILABLE", "NETWORK_UNREACHABLE", "STORAGE_TIMEOUT", "STORAGE_UNREACHABLE"];
 const RETRY_MS = 15_000;
 const STOP_POLL_MS = 3_000;
-/** How long after the session's end a delivered result may take to reach the chain, so that its worker is paid. */
-const GRACE_MS = 30_000;
 
 export class Session {
-  /** What has ended the session, or has happened to a delivered result since. */
+  /** What has ended the session. */
   failure: unknown;
   /** Aborts when the session ends. Its jobs are then cancelled. */
   readonly signal: AbortSignal;
@@ -98,30 +96,19 @@ export class Session {
     return await survivingOutages((own) => this.#submitter.submit(own, request))(context);
   }
 
-  async #runOnMarket(given: Context, request: MapArguments, send: (event: ServeEvent) => void): Promise<void> {
+  async #runOnMarket(context: Context, request: MapArguments, send: (event: ServeEvent) => void): Promise<void> {
     this.signal.throwIfAborted();
-    const interrupted = new AbortController();
-    const context = { ...given, signal: interrupted.signal };
-    let isDelivered = false;
-    const onDelivered = (): void => {
-      isDelivered = true;
-      send({ event: "delivered" });
-    };
-    using _ = addAbortListener(this.signal, () => {
-      if (isDelivered) setTimeout(() => interrupted.abort(), GRACE_MS).unref();
-      else interrupted.abort();
-    });
     let job: Job | undefined;
     try {
       job = await this.#post(context, request);
       send({ event: "posted", jobId: job.id });
       await forgetJob(job.id);
       const { options } = request;
-      const receiver = new Receiver({ context, conun: this.#conun, job, options, onDelivered });
+      const receiver = new Receiver({ context, conun: this.#conun, job, options });
       await untilFetched(context, () => this.#followers.follow(receiver, context.signal));
+      send({ event: "delivered" });
     } catch (error) {
       if (!context.signal.aborted) await this.#endIfStopped();
-      if (!context.signal.aborted && isDelivered) this.end(error);
       const jobId = job?.id ?? (error instanceof ConunError ? error.details.jobId : undefined);
       const isOver = hasCode(error, "TASKS_FAILED", "JOB_UNKNOWN");
       if (typeof jobId === "string" && !isOver) await this.#cancel(context, jobId, job);

@@ -1,6 +1,6 @@
 import { type Conun, getJob, type Job, sameAddress } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
-import { getDirectory, mapAtOnce, requestStreamStop, sealedTasksIn } from "@conun/sdk/internal/pools";
+import { getDirectory, mapAtOnce, requestStreamStop } from "@conun/sdk/internal/pools";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { wordsFor } from "../../../lab/words.ts";
@@ -13,8 +13,6 @@ import { cancelScheduled } from "../scheduler/cancel.ts";
 import { findScheduled } from "../scheduler/find.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { isInStream, JOBS_AT_ONCE, readStream } from "../track/task-stream.ts";
-
-const SEAL_WAIT_MS = 10_000;
 
 export const NOT_STOPPED = "a worker or the storage is offline, or stopping would put a worker's stake or pay at risk";
 const NOT_STOPPED_IN_LAB = "a machine is off, or its result is about to arrive";
@@ -77,7 +75,6 @@ async function cancelStream(context: Context, conun: Pick<Conun, "attach">, job:
     out.note("warning: no storage service took the stop, so the stream's program may post more jobs; cancel it again");
   }
   const { unfinished } = await readStream(conun, job, signal);
-  await mapAtOnce(JOBS_AT_ONCE, unfinished, (one) => awaitSealed(one, signal).catch(() => undefined));
   const ends = await mapAtOnce(JOBS_AT_ONCE, unfinished, async (one) => (await cancelJob(context, one, now)).value);
   const refunded = sum(ends.map((end) => end.refunded));
   const running = ends.reduce((all, end) => all + end.running, 0);
@@ -90,19 +87,11 @@ async function cancelStream(context: Context, conun: Pick<Conun, "attach">, job:
   );
 }
 
-/** A seal pays for work that is done, so its workers get a moment to take it up. */
-async function awaitSealed(job: Job, given: AbortSignal): Promise<void> {
-  const signal = AbortSignal.any([given, AbortSignal.timeout(SEAL_WAIT_MS)]);
-  if (sealedTasksIn(job.spec, await job.manifest({ signal })) === undefined) return;
-  await job.wait({ signal, until: ({ waiting, closed }) => closed || waiting === 0 });
-}
-
 /** Closes a job. @param now Also ends its running tasks. @returns What became of it, for programs and for people. */
 export async function cancelJob(context: Context, job: Job, now = false) {
   const words = wordsFor(context);
   const before = await job.state({ signal: context.signal });
-  const onWarning = (text: string): void => context.out.note(`warning: ${text}`);
-  const after = await job.cancel({ now, onWarning, signal: context.signal, ...tellClaims(context) });
+  const after = await job.cancel({ now, signal: context.signal, ...tellClaims(context) });
   if (after.unstopped)
     context.out.note(
       `warning: ${count(after.unstopped, "task")} did not stop: ${words.isLab ? NOT_STOPPED_IN_LAB : NOT_STOPPED}`,

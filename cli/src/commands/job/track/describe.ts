@@ -2,17 +2,7 @@ import { roughAmount, roughCon } from "@conun/cli-kit/internal";
 import { failure, type Guarantee, type Job, type JobState, NOBODY } from "@conun/sdk";
 import type { BatchState } from "@conun/sdk/internal";
 import { sameName } from "@conun/sdk/internal/request";
-import {
-  chainTime,
-  type Lease,
-  leasesOf,
-  liveLeases,
-  type Names,
-  readNames,
-  shortLine,
-  stageText,
-  taskCounts,
-} from "@conun/sdk/internal/status";
+import { chainTime, type Names, readNames, shortLine, stageText, taskCounts } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
@@ -32,7 +22,7 @@ import { disputesText, openDisputes } from "./disputes.ts";
 import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
 import { countsText } from "./standing.ts";
-import { countTasks, isInStream, readStream, stateOfStream } from "./task-stream.ts";
+import { countTasks, isInStream, isStreamCancelled, readStream } from "./task-stream.ts";
 import { isComputedUnclaimed } from "./whereabouts.ts";
 
 /** `conun job describe JOB`: where a job stands. */
@@ -54,9 +44,8 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const names = await readNames(conun.client, context.signal);
   const now = await chainTime(conun.client, context.signal);
   const family = await familyOf(context, job.client, state);
-  const leases = liveLeases(names.withStop(state), await leasesOf(job.client, state, context.signal), now);
   const claims = batchesOf(state).flatMap(({ assignments }) => assignments);
-  const operators = [...claims, ...leases].map(({ operator }) => operator);
+  const operators = claims.map(({ operator }) => operator);
   const titles = await jobNames(context, conun.client);
   const name = await titles.nameOf(state);
   const stream = isInStream(job) ? await describeStream(context, conun, job, names, titles) : undefined;
@@ -75,12 +64,11 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     postedTime,
     windowEnd: windowEnd ?? null,
     batches: batchesOf(state),
-    ...(leases.length > 0 && { leases }),
     ...(disputes.length > 0 && { disputes }),
     ...(stream && { stream: stream.value }),
   };
-  const mayRun = await isComputedUnclaimed(context, job.client, names.withStop(state), { names, now, leases });
-  const circumstances = { name, seed, postedTime, windowEnd, guarantee, family, leases, names, now, mayRun };
+  const mayRun = await isComputedUnclaimed(context, job.client, names.withStop(state), { names, now });
+  const circumstances = { name, seed, postedTime, windowEnd, guarantee, family, names, now, mayRun };
   const text = (wordsFor(context).isLab ? describeInLab : describeState)(state, circumstances) + disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
@@ -97,7 +85,7 @@ async function describeStream(context: Context, conun: Conun, job: Job, names: N
   const tasks = await countTasks(job.client, stream, names, signal);
   // The requester can also read the name of a private stream.
   const name = (await titles.nameOfStream(stream.jobs)) ?? ((await sameName(job, signal)) || undefined);
-  const state = await stateOfStream(job, stream, names, signal);
+  const state = (await isStreamCancelled(job, names, signal)) ? "cancelled" : undefined;
   const jobs = stream.jobs.map(({ jobId }) => jobId);
   const text = pairs([
     ["task stream", jobs[0]],
@@ -128,23 +116,19 @@ interface Circumstances {
   readonly windowEnd: number | undefined;
   readonly guarantee: Guarantee | undefined;
   readonly family: Family;
-  readonly leases: readonly Lease[];
   readonly names: Names;
   readonly now: number;
   /** Whether a machine computes tasks that it has not claimed yet. */
   readonly mayRun: boolean;
 }
 
-function progressRows(state: JobState, { leases, names, now, mayRun }: Circumstances): Row[] {
+function progressRows(state: JobState, { names, now, mayRun }: Circumstances): Row[] {
   const actual = names.withStop(state);
-  const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
-  const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
-  const tasks = taskCounts(actual, now, leases);
+  const tasks = taskCounts(actual, now);
   const closed = tasks.done === tasks.total ? "closed; all its tasks are done" : "closed";
   return [
     ["state", state.closed ? closed : actual.closed ? "stopped by the administrator or in the web app" : "open"],
     ["progress", countsText(tasks, mayRun ? "running or waiting" : "waiting")],
-    ["leased batches", leased.join(", ") || undefined],
   ];
 }
 
@@ -180,13 +164,12 @@ function describeInLab(state: JobState, circumstances: Circumstances): string {
 }
 
 function describeState(state: JobState, circumstances: Circumstances): string {
-  const { name, postedTime, windowEnd, guarantee, family, leases, names, now } = circumstances;
+  const { name, postedTime, windowEnd, guarantee, family, names, now } = circumstances;
   const { spec } = state;
   const actual = names.withStop(state);
   const user = names.user(spec.requester);
   const batches = batchesOf(state);
-  const started = new Set([...batches, ...leases].map(({ batch }) => batch));
-  const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - started.size;
+  const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - batches.length;
   return [
     pairs([
       ["job", state.jobId],

@@ -1,6 +1,6 @@
-import { type Client, getJob, getJobSpec, getJobState, type Progress } from "@conun/sdk";
+import { type Client, getJob, getJobSpec, getJobState, type Progress, progressOf } from "@conun/sdk";
 import type { LongRunState, PastJob } from "@conun/sdk/internal";
-import { leasedBatches, progressWithLeases, type QueuedJob } from "@conun/sdk/internal/status";
+import type { QueuedJob } from "@conun/sdk/internal/status";
 import { hasResult } from "./segments.ts";
 
 /** Where a job stands, in a word. */
@@ -44,7 +44,7 @@ export async function standingOf(client: Client, job: PastJob, now: number, sign
   const { postingDeadline } = spec;
   const isAlive = reserved > 0n || (!job.closed && now < postingDeadline);
   const state = isAlive ? await getJobState(client, { jobId, fromBlock, signal }) : undefined;
-  const progress = state && progressWithLeases(state, now, await leasedBatches(client, state, signal));
+  const progress = state && progressOf(state, now);
   return standingBy(job, { postingDeadline, progress }, now);
 }
 

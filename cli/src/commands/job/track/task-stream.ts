@@ -1,11 +1,10 @@
 /** A task stream as one job, for the commands that bill, list and stop it. */
-import { type Address, type Client, type Conun, type Job, type JobState, type PostedJob, progressOf } from "@conun/sdk";
+import type { Address, Client, Conun, Job, JobState, PostedJob } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
-import { hasStreamStop, isStreamOpen, mapAtOnce, streamKeyOf } from "@conun/sdk/internal/pools";
+import { hasStreamStop, mapAtOnce, streamKeyOf } from "@conun/sdk/internal/pools";
 import {
   chainTime,
   JobTree,
-  leasesOf,
   mayHaveSegments,
   type Names,
   postingsIn,
@@ -65,19 +64,8 @@ export async function readStream(
   };
 }
 
-export type StreamState = "open" | "cancelled";
-
-/** Undefined if the stream has ended, or nothing tells. */
-export async function stateOfStream(
-  job: Job,
-  { jobs }: TaskStream,
-  names: Names,
-  signal: AbortSignal,
-): Promise<StreamState | undefined> {
-  const [hasStop, isOpen] = await Promise.all([hasStreamStop(job, signal), isStreamOpen(jobs, signal)]);
-  if (hasStop || names.isStopped(job)) return "cancelled";
-  return isOpen ? "open" : undefined;
-}
+export const isStreamCancelled = async (job: Job, names: Names, signal: AbortSignal): Promise<boolean> =>
+  names.isStopped(job) || hasStreamStop(job, signal);
 
 export async function countTasks(
   client: Client,
@@ -86,7 +74,5 @@ export async function countTasks(
   signal: AbortSignal,
 ): Promise<QueuedJob["tasks"]> {
   const now = await chainTime(client, signal);
-  const countsOf = async (state: JobState): Promise<QueuedJob["tasks"]> =>
-    taskCounts(state, now, progressOf(state, now).done ? [] : await leasesOf(client, state, signal));
-  return sumCounts(await mapAtOnce(JOBS_AT_ONCE, jobs, (state) => countsOf(names.withStop(state))));
+  return sumCounts(jobs.map((state) => taskCounts(names.withStop(state), now)));
 }

@@ -8,8 +8,6 @@ import {
   describeReason,
   type HeardWorker,
   hearWorkers,
-  type Lease,
-  leasesOf,
   liveClaims,
   type Machine,
   type Names,
@@ -35,8 +33,6 @@ export interface Whereabouts {
   /** It has no result, and no worker may take it any more. */
   readonly stopped: boolean;
   readonly claims: readonly (Holder & { readonly deadline: number })[];
-  /** The machines that run it without a claim, if any. */
-  readonly leases?: readonly Holder[];
   readonly reasons: readonly WaitingReason[];
   readonly rows: readonly Row[];
   /** Whether a machine computes unclaimed tasks of its job. Its report does not say which. */
@@ -65,12 +61,12 @@ export async function isComputedUnclaimed(
   context: Context,
   client: Client,
   state: JobState,
-  { names, now, leases }: { readonly names: Names; readonly now: number; readonly leases: readonly Lease[] },
+  { names, now }: { readonly names: Names; readonly now: number },
 ): Promise<boolean> {
-  if (taskCounts(state, now, leases).waiting === 0) return false;
+  if (taskCounts(state, now).waiting === 0) return false;
   // The description is worth having without the reports.
   const workers = await workersFor(context, client, state, names).catch(() => []);
-  return unclaimedInHand(state, workers, now, leases).size > 0;
+  return unclaimedInHand(state, workers, now).size > 0;
 }
 
 export async function whereaboutsOf(
@@ -93,16 +89,9 @@ export async function whereaboutsOf(
   }
   if (stage === "waiting") {
     const workers = await workersFor(context, client, state, names);
-    const leases = await leasesOf(client, state, signal);
-    const leased = leases.filter((lease) => lease.batch === batch.batch);
-    const holders = workers.filter(({ operator }) => leased.some((lease) => lease.operator === operator)).map(holderOf);
-    if (holders.length > 0) {
-      const rows = labelled("leased by", holders.map(holderText));
-      return { stopped: false, claims: [], leases: holders, reasons: [], rows };
-    }
     const seconds = now - (await getJob(client, { jobId: state.jobId, signal })).postedAt;
     const reasons = await readWaitingReasons(client, state, { workers, names, seconds, batch: batch.batch }, signal);
-    const early = [...unclaimedInHand(state, workers, now, leases)].map(([operator]) => names.label(operator));
+    const early = [...unclaimedInHand(state, workers, now)].map(([operator]) => names.label(operator));
     const rows = [
       ...labelled(
         "may run on",

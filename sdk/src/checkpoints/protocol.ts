@@ -1,4 +1,4 @@
-/** What workers and a job's mailbox exchange about checkpoints: docs/reference/storage.md, "Checkpoints of containers". */
+/** What workers and a storage service exchange about checkpoints: docs/reference/storage.md, "Checkpoints of containers". */
 import * as z from "zod/mini";
 import { signerOfMessage } from "../files/protocol.ts";
 

@@ -1,11 +1,12 @@
-/** Which jobs follow the rules of a trusted lab. Workers, requesters and mailboxes must agree on this. */
-import type { Directory } from "../access/directory.ts";
+/** Which jobs follow the rules of a trusted lab. Workers, requesters and storage services must agree on this. */
+
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { isProvable } from "../protocol/slots.ts";
 import { mayHaveSegments } from "../requester/track/outputs.ts";
+import type { Directory } from "./directory.ts";
 
-/** The lab's pool, if its machines may lease the job's batches. A job with fraud proofs need not name it. */
+/** The lab's pool, if the job follows its rules. A job with fraud proofs need not name it. */
 export function trustedPoolIn(directory: Directory | undefined, spec: JobSpec): number | undefined {
   const own = directory?.trusted === true ? directory.pool?.id : undefined;
   if (own === undefined || spec.replicas !== 1) return undefined;

@@ -1,16 +1,16 @@
-/** What a mailbox asks the chain. Loaded on demand. */
+/** Whose checkpoints a job's are, and who may store them. Loaded on demand. */
 import { getDirectory } from "../access/directory.ts";
+import { trustedPoolIn } from "../access/trust.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import type { Client } from "../client/client.ts";
 import { getPoolWorkers } from "../pools/workers.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobId } from "../protocol/primitives.ts";
-import { trustedPoolIn } from "./trust.ts";
 
-export interface JobParties {
+interface JobParties {
   /** In lower case. */
   readonly requester: string;
-  /** Whose workers get leases; 0 if none do. */
+  /** Whose workers may store its checkpoints; 0 if none may. */
   readonly pool: number;
 }
 

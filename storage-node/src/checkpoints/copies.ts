@@ -61,10 +61,6 @@ export class CheckpointCopies {
     await this.expire();
   }
 
-  has(owner: string): boolean {
-    return [...this.#copies.values()].some((copy) => copy.owner === owner && copy.record !== undefined);
-  }
-
   /** The furthest first. */
   list(name: string): CheckpointRecord[] {
     const records = [...this.#copies.values()].flatMap(({ record }) => (record?.name === name ? [record] : []));
