@@ -4,8 +4,8 @@ import { type Attempt, type Cluster, canAfford, fits, type Job, type Machine } f
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
-/** Each thread holds about this much work ahead, half of which covers a round trip and a commit. */
-const AHEAD_MS = 40;
+/** Each thread holds about this much work ahead. The results of half of it share a commit, which costs more than a short task. */
+const AHEAD_MS = 200;
 /** Longer tasks are not sent ahead: a round trip is small beside them, and another user may come meanwhile. */
 const SHORT_MS = 500;
 /** A task is slow after this multiple of its job's usual duration, and this time more. */
