@@ -1,15 +1,21 @@
 /** Lets a task in a reused container end as a script does: with its files flushed and its exit handlers run. */
-export const ENDING: string = `import atexit, gc, io, sys, types, weakref
+export const ENDING: string = `import atexit, contextlib, gc, io, sys, threading, types, weakref
 
 from . import process
 
+OWN_FOLDERS = "/app/", "/out/"
 # Those that the requester's own code has registered.
 exit_handlers, finalizers = [], []
-frozen = types.SimpleNamespace(needs_finalizing=False, descriptors={})
+frozen = types.SimpleNamespace(needs_finalizing=False, to_finalize=[], descriptors={}, libraries=set())
 
 
 def is_own(code):
-    return code.co_filename.startswith(("/app/", "/out/"))
+    return code.co_filename.startswith(OWN_FOLDERS)
+
+
+def is_own_module(module):
+    # Asking a lazy module for an attribute would load it.
+    return type(module) is types.ModuleType and str(vars(module).get("__file__")).startswith(OWN_FOLDERS)
 
 
 def watch_exit_handlers():
@@ -67,19 +73,44 @@ def freeze():
     standard += [getattr(one, "buffer", None) for one in standard]
     standard += [getattr(one, "raw", None) for one in standard]
     for one in with_finalizers():
+        if any(one is stream for stream in standard):
+            continue
         is_own_generator = isinstance(one, types.GeneratorType) and is_own(one.gi_code)
-        is_stream = isinstance(one, io.IOBase) and not any(one is other for other in standard)
-        frozen.needs_finalizing |= is_stream or is_own_generator or has_own_destructor(one)
+        frozen.needs_finalizing |= isinstance(one, io.IOBase) or is_own_generator or has_own_destructor(one)
+        try:
+            frozen.to_finalize.append(weakref.ref(one))
+        except TypeError:
+            frozen.needs_finalizing = True
+    frozen.libraries = {name for name, module in list(sys.modules.items()) if not is_own_module(module)}
     frozen.descriptors = process.descriptors()
     gc.freeze()
 
 
-def finalize_at_exit():
-    """For a fork. Collecting everything takes long, so it happens only if a result can depend on it."""
+def end_fork(script, code):
+    """Freeing the libraries takes longer than a short task, so this returns to Python's exit only if a result can depend on it."""
+    threading._shutdown()
+    # Python 3.9 reports a handler's error, and also raises it.
+    with contextlib.suppress(BaseException):
+        atexit._run_exitfuncs()
+    if frozen.needs_finalizing or process.descriptors() != frozen.descriptors or with_finalizers():
+        gc.unfreeze()
+    elif process.count_threads() == 1 and script.flush():
+        # An audit hook of the script fails once its globals are gone.
+        with contextlib.suppress(Exception):
+            finalize_objects()
+            process.flush()
+            # This runs the exit handlers of compiled libraries.
+            process.LIBC_WITH_LOCK.exit(code)
+    return code
 
-    def thaw():
-        if frozen.needs_finalizing or process.descriptors() != frozen.descriptors or with_finalizers():
-            gc.unfreeze()
 
-    atexit.register(thaw)
+def finalize_objects():
+    # The script's objects of compiled libraries can have destructors that Python does not show.
+    for module in [sys.modules[name] for name in sys.modules.keys() - frozen.libraries]:
+        if is_own_module(module):
+            vars(module).clear()
+    gc.collect()
+    for reference in frozen.to_finalize:
+        with contextlib.suppress(Exception):
+            reference().__del__()
 `;

@@ -7,6 +7,8 @@ OPTIONAL_THREAD = "jemalloc_bg_thd"
 ENDING_SECONDS = 0.1
 POOL_WORK = "run", "concurrent.futures.thread"
 LIBC = ctypes.CDLL(None)
+# Its calls keep the interpreter's lock.
+LIBC_WITH_LOCK = ctypes.PyDLL(None)
 
 
 def move(descriptor, target):

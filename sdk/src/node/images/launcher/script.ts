@@ -156,7 +156,7 @@ class Script:
             os.fstat(1)
             os.fstat(2)
             return (sys.stdout, sys.stderr) == self._streams and streams <= {sys.stdout, sys.__stdout__.buffer}
-        except (OSError, ValueError):
+        except Exception:
             return False
 
 

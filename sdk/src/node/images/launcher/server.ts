@@ -84,8 +84,7 @@ def serve(script, forks):
                 begin(script, request, folder, offsets)
             script.generators.reseed()
             if forks:
-                ending.finalize_at_exit()
-                return script.run()
+                return ending.end_fork(script, script.run())
             awaited = process.awaited()
             handlers = len(ending.exit_handlers)
             code = script.run()
