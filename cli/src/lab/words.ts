@@ -81,5 +81,8 @@ export function noteLab({ config }: Pick<Context, "config">, isLab: boolean): vo
   if (isLab) inLab.add(config);
 }
 
+/** Whether a command has found that its network is a lab. */
+export const isInLab = ({ config }: Pick<Context, "config">): boolean => inLab.has(config);
+
 export const wordsFor = ({ config, verbose }: Pick<Context, "config" | "verbose">): Words =>
   inLab.has(config) && !verbose ? LAB_WORDS : MARKET_WORDS;

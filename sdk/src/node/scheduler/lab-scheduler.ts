@@ -15,7 +15,7 @@ import type { JobSeed } from "../../storage/publish/seeds.ts";
 import { honours, isSchedulable, schedulerOf } from "./eligibility.ts";
 import { JobHandle, type SchedulerAccess } from "./job-handle.ts";
 import { runTrial } from "./local-trial.ts";
-import { requireFittingMachine } from "./scheduled-job.ts";
+import { requireFittingMachine } from "./fitting-machine.ts";
 import { ScheduledStream } from "./scheduled-stream.ts";
 import { peek, submitJob } from "./submit-job.ts";
 import type { Work } from "./task-terms.ts";

@@ -1,7 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
-import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
@@ -11,7 +10,6 @@ import { searchedInputs } from "../../requester/plan/input-secrets.ts";
 import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
-import { resolveOptions } from "../../requester/plan/resolve.ts";
 import { warn } from "../../requester/request/accept.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
 import { freeScheduledJobs, listScheduledJobs } from "../../scheduler/job-list.ts";
@@ -29,6 +27,7 @@ import { shortLine } from "../../short-text.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
 import { CheckJob, type CheckJobParts } from "./check-job.ts";
 import { FirstFailures } from "./first-failures.ts";
+import { requireFittingMachine } from "./fitting-machine.ts";
 import { JobCodec, type ScheduledResult } from "./job-codec.ts";
 import { failureOf, givingUp } from "./job-troubles.ts";
 import { type UploadedFiles, withUploadedFiles } from "./job-uploads.ts";
@@ -377,11 +376,4 @@ export class ScheduledJob {
     if (obstacle === "machine") await requireFittingMachine(client, work);
     if (obstacle !== null) warn(options, describeObstacle(obstacle, detail));
   }
-}
-
-/** @throws ConunError `POOL_UNFIT` if no machine of the lab could run such a task, even one that is off now. */
-export async function requireFittingMachine(client: Client, { program, options }: Work): Promise<void> {
-  await resolveOptions(client, program.traits, options).catch((error: unknown) => {
-    if (hasCode(error, "POOL_UNFIT")) throw error;
-  });
 }

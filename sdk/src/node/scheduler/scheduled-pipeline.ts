@@ -9,7 +9,7 @@ import type { TaskInputs } from "../../requester/plan/inputs.ts";
 import type { RunConnection } from "../../requester/run/types.ts";
 import { asksForChecks } from "./job-handle.ts";
 import type { LabScheduler } from "./lab-scheduler.ts";
-import { requireFittingMachine } from "./scheduled-job.ts";
+import { requireFittingMachine } from "./fitting-machine.ts";
 import { handleOf, ScheduledStep, spentOn } from "./scheduled-step.ts";
 import { attemptId, findAttempts, stampOf } from "./step-attempts.ts";
 import type { Work } from "./task-terms.ts";
