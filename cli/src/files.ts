@@ -1,4 +1,4 @@
-import { fstatSync } from "node:fs";
+import { existsSync, fstatSync } from "node:fs";
 import { access, constants, mkdir, readFile, stat } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit/internal";
@@ -35,7 +35,7 @@ export function writing<T>(path: string, write: Promise<T>): Promise<T> {
 /** Makes a folder and those above it, unless it exists. On Windows, `mkdir` fails for the root of a drive. */
 export async function makeFolder(path: string): Promise<void> {
   const folder = resolve(path);
-  if (dirname(folder) !== folder) await mkdir(rawPath(folder), { recursive: true });
+  if (!existsSync(rawPath(`${folder}${sep}`))) await mkdir(rawPath(folder), { recursive: true });
 }
 
 /** Writes a file atomically, in place of any earlier one. Throws as {@link writing}. */
@@ -53,9 +53,8 @@ export async function writeNew(path: string, content: Uint8Array | string): Prom
   // No flush: a job can have a million results, and they can be fetched again.
   const write = (replace: boolean) => writing(path, writeAtomic(path, bytes, { replace, flush: false }));
   // Look first, so that files which are already complete need no free space.
-  let found = await stat(rawPath(path)).catch(() => undefined);
-  if (found === undefined && (await write(false))) return true;
-  found ??= await stat(rawPath(path)).catch(() => undefined);
+  if (!existsSync(rawPath(path)) && (await write(false))) return true;
+  const found = await stat(rawPath(path)).catch(() => undefined);
   if (found?.isFile() !== true || found.size > bytes.length) return false;
   const there = await readFile(rawPath(path)).catch(() => undefined);
   if (there === undefined || !there.equals(bytes.subarray(0, there.length))) return false;

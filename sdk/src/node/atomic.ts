@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { rmSync, writeFileSync } from "node:fs";
-import { link, lstat, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { link, lstat, mkdir, readFile, stat, unlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { failure } from "../errors/failure.ts";
 import { rawPath } from "./raw-path.ts";
@@ -41,7 +41,7 @@ export async function writeAtomic(
     await renameWhenFree(temporary, rawPath(path));
     return true;
   } finally {
-    await rm(temporary, { force: true });
+    await unlink(temporary).catch(() => undefined);
   }
 }
 

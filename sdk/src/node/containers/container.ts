@@ -184,7 +184,7 @@ export class Container {
   /** Deletes the input, the output and the checkpoint of the task that has ended. The container deletes its other files. */
   async forgetTask(): Promise<void> {
     this.#streams?.forgetTask();
-    await this.#channel?.forgetTask();
+    this.#channel?.forgetTask();
     await this.#setInputs({ files: [], folders: [] });
     this.#moveCheckpoint(this.#ownCheckpoint);
     if (this.#isFrozen) await emptyFolder(this.mounts["/checkpoint"]);

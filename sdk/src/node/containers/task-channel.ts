@@ -1,6 +1,6 @@
 // How a running container gets further tasks: docs/design/containers.md, "Reuse".
-import { constants, openSync } from "node:fs";
-import { chmod, mkdir, unlink } from "node:fs/promises";
+import { constants, openSync, unlinkSync } from "node:fs";
+import { chmod, mkdir } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
@@ -61,8 +61,8 @@ export class TaskChannel {
     this.#requests.write(`${JSON.stringify({ ...request, input })}\n`);
   }
 
-  async forgetTask(): Promise<void> {
-    if (this.#hasInputFile) await unlink(join(this.folder, "stdin"));
+  forgetTask(): void {
+    if (this.#hasInputFile) unlinkSync(join(this.folder, "stdin"));
   }
 
   /** The exit code of the running task, or undefined if the container ends with the task. */

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { LazyBytes } from "@conun/sdk/internal";
@@ -8,6 +9,9 @@ import { placeOf, unreadable } from "./place.ts";
 
 /** Files that are looked at together. */
 const LOOKED_AT_ONCE = 256;
+
+/** Handing a small file to another thread costs more than reading it. One in so many still goes there, which lets events through. */
+const BLOCKING = { bytes: 65_536, files: 64 } as const;
 
 /** An input's region also holds its arguments. */
 const MAX_INLINE_BYTES = MAX_REGION_BYTES - 2 ** 20;
@@ -62,15 +66,19 @@ export class FolderFiles {
     for (const [index, name] of this.#names.entries()) {
       const size = this.#sizes[index] as number;
       const path = join(this.#place, name);
-      yield allowsFiles && isLargeInput(size) ? { stdinFile: path } : { size, arrayBuffer: () => contentOf(path) };
+      const mayBlock = size <= BLOCKING.bytes && index % BLOCKING.files > 0;
+      const arrayBuffer = (): Promise<ArrayBuffer> => contentOf(path, mayBlock);
+      yield allowsFiles && isLargeInput(size) ? { stdinFile: path } : { size, arrayBuffer };
     }
   }
 }
 
-async function contentOf(path: string): Promise<ArrayBuffer> {
-  const { buffer, byteOffset, length } = await readFile(path).catch((cause: unknown) => {
+async function contentOf(path: string, mayBlock: boolean): Promise<ArrayBuffer> {
+  try {
+    const { buffer, byteOffset, length } = mayBlock ? readFileSync(path) : await readFile(path);
+    const whole = byteOffset === 0 && length === buffer.byteLength;
+    return whole ? buffer : buffer.slice(byteOffset, byteOffset + length);
+  } catch (cause) {
     throw unreadable("file", path, cause);
-  });
-  const whole = byteOffset === 0 && length === buffer.byteLength;
-  return whole ? buffer : buffer.slice(byteOffset, byteOffset + length);
+  }
 }
