@@ -117,6 +117,53 @@ describe("what a scheduler's tasks may use", () => {
       expect([paused.running.size, other.running.size]).to.deep.equal([0, 1]);
     });
 
+    describe("when a job fills the lab and a machine is lost", () => {
+      function loseMachine(taskMs: number) {
+        const machines = [1, 2, 3, 4].map(() => Object.assign(lab.addMachine(1), { isSaved: true }));
+        const job = lab.addJob("ada").submit(4, taskMs, { seconds: 172_800 }).finish();
+        lab.run(HOUR_MS, 60_000);
+        machines[0].isOffline = true;
+        return { job, machines };
+      }
+
+      it("lets the tasks take turns", () => {
+        const began = lab.now;
+        const { job } = loseMachine(30 * HOUR_MS);
+        lab.runUntil(() => job.outcome, 60_000);
+        // Three machines need 39.7 hours for the rest of the work, and one task alone would end after 59.
+        expect((lab.now - began) / HOUR_MS).to.be.within(39, 44);
+        expect(lab.starts.length).to.be.at.most(12);
+      });
+
+      it("interrupts no task for one that a paused machine still holds", () => {
+        const { machines } = loseMachine(30 * HOUR_MS);
+        machines[0].isOffline = false;
+        machines[0].session.setPaused(true);
+        lab.run(6 * HOUR_MS, 60_000);
+        expect(lab.starts).to.have.length(4);
+      });
+
+      it("interrupts no task of a job that is closing", () => {
+        const { job } = loseMachine(8 * HOUR_MS);
+        lab.run(HOUR_MS, 60_000);
+        lab.stop(job, false);
+        lab.runUntil(() => job.outcome, 60_000);
+        expect([job.results.length, lab.starts.length]).to.deep.equal([3, 4]);
+      });
+
+      it("does not let the lost machine go on with a task that another one has advanced", () => {
+        const { machines } = loseMachine(30 * HOUR_MS);
+        lab.runUntil(() => lab.starts.length === 5, 60_000);
+        lab.run(HOUR_MS, 60_000);
+        const successor = machines.find(({ identity }) => identity.name === lab.starts[4].machine);
+        successor.isOffline = true;
+        lab.run(60_000, 1_000);
+        machines[0].isOffline = false;
+        lab.run(10_000);
+        expect(lab.starts.at(-1)).to.include({ machine: "pc-0", isRepeated: true });
+      });
+    });
+
     it("does not copy a slow task", () => {
       for (const machine of [lab.addMachine(1), lab.addMachine(1)]) machine.isSaved = true;
       lab.addJob("ada").submit(1, 5_000).submit(1, 60_000).finish();

@@ -60,12 +60,27 @@ export interface Watcher {
   obstacle: Obstacle | null;
 }
 
+/** A task's checkpoint in storage, as a machine has last reported it. */
+export interface Save {
+  readonly task: number;
+  /** The running time that it holds. */
+  readonly seconds: number;
+  readonly machine: string;
+  /** When a machine last held the task, running or paused. */
+  heldAt: number;
+}
+
 export interface Job {
   readonly row: JobRow;
   readonly account: Account;
   readonly share: Share;
   readonly assigned: Set<TaskRow>;
-  /** The queued task with the lowest index. In a mixed job, one that fits a connected machine comes first. */
+  /** Of its unfinished tasks, by their ids. */
+  readonly saves: Map<number, Save>;
+  /**
+   * The queued task whose checkpoint is furthest behind, with stranded ones first, or else the one with the lowest
+   * index. In a mixed job, one that fits a connected machine comes first.
+   */
   next: TaskRow | undefined;
   /** A moving average of its tasks' durations. */
   usualMs: number | undefined;
@@ -81,9 +96,8 @@ export interface Attempt {
   readonly startedAt: number;
   /** The parts of its task's resources that it takes. */
   parts: number;
-  /** As its machine has last reported: its running time, and whether storage has a checkpoint of it. */
+  /** Its running time, as its machine has last reported it. */
   micros: number;
-  isSaved: boolean;
 }
 
 export interface Machine {
@@ -101,6 +115,11 @@ export interface Machine {
   /** It gets no tasks until then, because it has failed to run one. */
   restsUntil: number;
 }
+
+const STRANDED_AFTER_MS = 300_000;
+
+/** Whether no machine has held a task for so long that none is likely to be free for it. */
+export const isStranded = ({ heldAt }: Save, now: number): boolean => now >= heldAt + STRANDED_AFTER_MS;
 
 export const limitMicrosOf = (task: Resources): number => billedThreadsOf(task) * task.seconds * 1e6;
 
@@ -138,7 +157,7 @@ export class Cluster {
     const account = this.accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
     const unknown = { next: undefined, usualMs: undefined, reservation: undefined };
     const empty = { share: new Share(), assigned: new Set<TaskRow>(), declined: new Map(), watchers: new Map() };
-    const job: Job = { row, account, ...empty, ...unknown };
+    const job: Job = { row, account, saves: new Map(), ...empty, ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -163,7 +182,7 @@ export class Cluster {
 
   findNext(job: Job): void {
     const { id, status, isMixed } = job.row;
-    const first = status === "open" || status === "complete" ? this.table.firstQueued(id) : undefined;
+    const first = status === "open" || status === "complete" ? this.#firstQueued(job) : undefined;
     job.next = first;
     if (first === undefined || !isMixed) return;
     // A step of a workflow may fit only a machine that is off.
@@ -187,6 +206,7 @@ export class Cluster {
       if (!before.machines.includes(name)) this.#beginAttempt(this.machine(name), task);
     if (before.status !== "assigned" && after.status === "assigned") this.#reserve(task);
     if (before.status === "assigned" && after.status !== "assigned") this.#unreserve(task);
+    if (after.status === "finished") this.jobOf(task).saves.delete(task.id);
     if (before.status === "queued" || after.status === "queued") this.findNext(this.jobOf(task));
     return true;
   }
@@ -257,6 +277,13 @@ export class Cluster {
     }
   }
 
+  #firstQueued({ row, saves }: Job): TaskRow | undefined {
+    const waiting = [...saves.values()].filter(({ task }) => !this.assigned.has(task));
+    const stranded = waiting.filter((save) => isStranded(save, this.now));
+    const [behind] = (stranded.length > 0 ? stranded : waiting).sort((a, b) => a.seconds - b.seconds);
+    return behind === undefined ? this.table.firstQueued(row.id) : this.table.task(behind.task);
+  }
+
   #loadAccount(user: string): Account {
     const quota = this.#quotaOf(user);
     const usedMicros = this.table.usageIn(user, quota.period).micros;
@@ -278,7 +305,7 @@ export class Cluster {
   }
 
   #beginAttempt(machine: Machine, task: TaskRow): void {
-    const attempt = { task, startedAt: this.now, parts: 0, micros: 0, isSaved: false };
+    const attempt = { task, startedAt: this.now, parts: 0, micros: 0 };
     machine.attempts.set(task.id, attempt);
     this.setParts(machine, attempt, PARTS);
   }

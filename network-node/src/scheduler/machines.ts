@@ -3,6 +3,7 @@ import { billedThreadsOf, hasEnded, type MachineMessage } from "@conun/sdk/inter
 import { enforceBudget, withinBudget } from "./budget.ts";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
 import { keepFailedInput } from "./kept-outputs.ts";
+import { dispatch, mustGiveWay } from "./placement.ts";
 import { replaceResult } from "./replacement.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
@@ -27,11 +28,7 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
     return;
   }
   if (message.type === "paused") {
-    disconnectMachine(cluster, peer);
-    for (const id of message.tasks) {
-      if (!machine.attempts.has(id) && resumable(cluster, id) === undefined)
-        cluster.send(peer, { type: "drop", task: id });
-    }
+    notePause(cluster, machine, peer, message.tasks);
     return;
   }
   // An older connection can outlive the next one's greeting.
@@ -46,7 +43,8 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
   const { task } = attempt;
   if (message.type === "result") finish(cluster, machine, task, message, payload);
   else if (message.type === "running") {
-    Object.assign(attempt, { micros: message.micros, isSaved: message.isSaved });
+    attempt.micros = message.micros;
+    if (message.savedSeconds !== undefined) noteSave(cluster, machine, task, message.savedSeconds);
     enforceBudget(cluster, cluster.jobOf(task));
   } else if (message.type === "decline") decline(cluster, machine, task, message.reason);
   else takeBack(cluster, machine, task);
@@ -85,22 +83,48 @@ function greet(cluster: Cluster, machine: Machine, peer: Peer, { tasks, ...offer
   }
 }
 
+/** A paused machine keeps its tasks until another one has continued them. */
+function notePause(cluster: Cluster, machine: Machine, peer: Peer, tasks: readonly number[]): void {
+  disconnectMachine(cluster, peer);
+  for (const id of tasks) {
+    const task = machine.attempts.get(id)?.task ?? resumable(cluster, machine, id);
+    if (task === undefined) cluster.send(peer, { type: "drop", task: id });
+    const save = task && cluster.jobOf(task).saves.get(id);
+    if (save !== undefined) save.heldAt = cluster.now;
+  }
+}
+
 /** The task of a lost machine, unless its work there is of no more use. */
-function resumable(cluster: Cluster, id: number): TaskRow | undefined {
+function resumable(cluster: Cluster, { name }: Machine, id: number): TaskRow | undefined {
   const task = cluster.assigned.get(id) ?? cluster.table.task(id);
   const job = task && cluster.jobs.get(task.job);
   if (task === undefined || job === undefined || hasEnded(job.row) || task.state.status === "finished")
     return undefined;
   // The machine that has taken the task over from a checkpoint is further ahead.
-  return task.state.machines.some((holder) => cluster.machine(holder).attempts.get(id)?.isSaved) ? undefined : task;
+  return (job.saves.get(id)?.machine ?? name) === name ? task : undefined;
 }
 
 /** Lets a machine that was lost go on with a task. */
-function resume(cluster: Cluster, { name }: Machine, id: number): boolean {
-  const task = resumable(cluster, id);
+function resume(cluster: Cluster, machine: Machine, id: number): boolean {
+  const task = resumable(cluster, machine, id);
   if (task === undefined) return false;
   if (task.state.status === "queued" && !canAfford(cluster.jobOf(task).account, task)) return false;
-  return cluster.apply(task, { type: "resume", machine: name });
+  return cluster.apply(task, { type: "resume", machine: machine.name });
+}
+
+/** A task gives way only when it has just stored a checkpoint, because it then loses next to nothing. */
+function noteSave(cluster: Cluster, machine: Machine, task: TaskRow, seconds: number): void {
+  const job = cluster.jobOf(task);
+  const { saves } = job;
+  const isNew = seconds > (saves.get(task.id)?.seconds ?? seconds);
+  const save = { task: task.id, seconds, machine: machine.name, heldAt: cluster.now };
+  saves.set(task.id, save);
+  if (!isNew) return;
+  cluster.findNext(job);
+  if (!mustGiveWay(cluster, task, save)) return;
+  cluster.apply(task, { type: "release", machine: machine.name });
+  // Otherwise further tasks would give way to the same one.
+  dispatch(cluster);
 }
 
 function finish(

@@ -1,6 +1,15 @@
 // Decides which task gets a free thread, and on which machine.
 import { type Obstacle, type Offer, RESOURCES } from "@conun/sdk/internal/scheduler";
-import { type Attempt, type Cluster, canAfford, fits, type Job, type Machine } from "./cluster.ts";
+import {
+  type Attempt,
+  type Cluster,
+  canAfford,
+  fits,
+  isStranded,
+  type Job,
+  type Machine,
+  type Save,
+} from "./cluster.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
@@ -10,6 +19,8 @@ const AHEAD_MS = 200;
 const SHORT_MS = 500;
 /** A task is slow after this multiple of its job's usual duration, and this time more. */
 const SLOW = { factor: 1.5, ms: 2_000 } as const;
+/** A running task gives way to a stranded one that is this far behind it. */
+const LEAD_SECONDS = 4 * 3_600;
 
 const freeOn = ({ offer, used }: Machine, resource: keyof Offer): number => offer[resource] * PARTS - used[resource];
 
@@ -153,6 +164,20 @@ export function dispatch(cluster: Cluster): void {
   }
 }
 
+/**
+ * The tasks of a job that have checkpoints take turns while it has too few machines. Otherwise the job would end a
+ * whole task's time later, with all but one machine idle.
+ */
+export function mustGiveWay(cluster: Cluster, task: TaskRow, { machine, seconds }: Save): boolean {
+  const job = cluster.jobOf(task);
+  const { next, saves } = job;
+  const behind = next && saves.get(next.id);
+  if (next === undefined || behind === undefined) return false;
+  const isDue = isStranded(behind, cluster.now) && seconds >= behind.seconds + LEAD_SECONDS;
+  const canReplace = fits(next, task) && suits(cluster.machine(machine), job, next) && isWithinQuotas(job, next);
+  return isDue && canReplace && job.assigned.values().every(({ id }) => (saves.get(id)?.seconds ?? 0) <= seconds);
+}
+
 /** Copies slow tasks to idle machines, and withdraws the copies as soon as a job waits for a thread. */
 export function balanceCopies(cluster: Cluster): void {
   const waits = (job: Job): boolean =>
@@ -164,9 +189,9 @@ export function balanceCopies(cluster: Cluster): void {
     if (copy !== undefined || isContended) continue;
     const job = cluster.jobOf(task);
     const { usualMs = Number.POSITIVE_INFINITY } = job;
-    const { startedAt, isSaved } = cluster.machine(first).attempts.get(task.id) as Attempt;
+    const { startedAt } = cluster.machine(first).attempts.get(task.id) as Attempt;
     // A copy would start from the same checkpoint, and overwrite the later ones.
-    if (isSaved || cluster.now - startedAt <= SLOW.factor * usualMs + SLOW.ms) continue;
+    if (job.saves.has(task.id) || cluster.now - startedAt <= SLOW.factor * usualMs + SLOW.ms) continue;
     const others = usableMachines(cluster).filter(({ name }) => name !== first);
     const machine = roomiest(others, job, task);
     if (machine !== undefined && roomOn(machine, task) >= PARTS) assign(cluster, task, machine, PARTS);

@@ -5,6 +5,7 @@ import { Scheduler } from "../../src/scheduler/scheduler.ts";
 import { TaskTable } from "../../src/scheduler/table.ts";
 
 export const HOUR_MICROS = 3_600e6;
+const SAVE_MS = 600_000;
 const NOTHING = new Uint8Array(0);
 
 /** The simulated program takes as many milliseconds as its input says, and returns its job's name with its input. */
@@ -14,7 +15,7 @@ class Machine {
   running = new Set();
   isOffline = false;
   isFrozen = false;
-  /** Whether its tasks have checkpoints in storage. */
+  /** Whether its tasks store a checkpoint at their start and after each ten minutes, and continue from it. */
   isSaved = false;
   /** Replaces the outcome of each task. */
   alter = (outcome) => outcome;
@@ -32,7 +33,9 @@ class Machine {
       const job = Buffer.from(task.job.description).toString();
       const outcome = { code: 0, output: Buffer.from(outputOf(job, input)) };
       const running = { ...task, job, outcome, done, startedAt: this.lab.now };
-      running.endsAt = this.lab.now + Number.parseFloat(input);
+      const name = `${job} ${task.index}`;
+      const earlierMs = this.lab.savedMs.get(name) ?? 0;
+      running.endsAt = this.lab.now + Number.parseFloat(input) - earlierMs;
       this.running.add(running);
       const { index, isRepeated } = task;
       this.lab.starts.push({ job, index, isRepeated, machine: this.identity.name, at: this.lab.now });
@@ -40,10 +43,13 @@ class Machine {
         const used = [...this.running].reduce((sum, one) => sum + one[resource], 0);
         if (used > offered) throw new Error(`${this.identity.name} uses ${used} ${resource}.`);
       }
-      return {
-        stop: () => Object.assign(running, { endsAt: 0, outcome: undefined }),
-        progress: () => ({ micros: 1000 * (this.lab.now - running.startedAt), isSaved: this.isSaved }),
+      const progress = () => {
+        const ms = this.lab.now - running.startedAt;
+        const savedMs = earlierMs + ms - (ms % SAVE_MS);
+        if (this.isSaved && !this.isOffline) this.lab.savedMs.set(name, savedMs);
+        return { micros: 1000 * ms, savedSeconds: this.isSaved ? savedMs / 1000 : undefined };
       };
+      return { stop: () => Object.assign(running, { endsAt: 0, outcome: undefined }), progress };
     };
     this.session = new MachineSession({ offer: this.offer, run, now: () => this.lab.now });
   }
@@ -140,6 +146,8 @@ export class SimulatedLab {
   clients = [];
   readers = [];
   starts = [];
+  /** The running time of each task's stored checkpoint. */
+  savedMs = new Map();
   failedCommits = 0;
   #links = new Map();
   #closed = [];

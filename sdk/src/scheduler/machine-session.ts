@@ -31,7 +31,7 @@ export interface MachineTask extends Resources {
 export interface TaskRun {
   stop(): void;
   /** Undefined while its program is being loaded. */
-  progress(): { readonly micros: number; readonly isSaved: boolean } | undefined;
+  progress(): { readonly micros: number; readonly savedSeconds: number | undefined } | undefined;
 }
 
 interface Result {

@@ -105,8 +105,8 @@ export const machineMessageSchema = z.discriminatedUnion("type", [
     micros: count,
     isFailure: z.boolean().optional(),
   }),
-  /** Is repeated while a long task runs, with its time so far, and whether storage has a checkpoint of it. */
-  z.object({ type: z.literal("running"), task: count, micros: count, isSaved: z.boolean() }),
+  /** Is repeated while a long task runs, with its time so far, and the running time of its checkpoint in storage. */
+  z.object({ type: z.literal("running"), task: count, micros: count, savedSeconds: z.number().min(0).optional() }),
   /** The machine returns a task that has waited too long, or because it stops. */
   z.object({ type: z.literal("release"), task: count }),
   /** The machine returns a task that it has failed to run, or that its owner does not allow. */

@@ -53,6 +53,11 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
     return this.#hasNewer && !this.#isFailing;
   }
 
+  /** The running time of the copy in storage that the task has started from, or has last uploaded. */
+  get savedSeconds(): number | undefined {
+    return this.#storedProgress < 0 ? undefined : this.#storedProgress;
+  }
+
   get isEmpty(): boolean {
     return this.name === undefined && this.parts.hasAny() === false;
   }

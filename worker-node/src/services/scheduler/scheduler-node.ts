@@ -129,7 +129,7 @@ export class SchedulerNode implements Service {
       if (startedAt === undefined) return undefined;
       return {
         micros: Math.round(1000 * (this.#parts.ownGate.workingMs() - startedAt)),
-        isSaved: checkpoint?.name !== undefined,
+        savedSeconds: checkpoint?.savedSeconds,
       };
     };
     return { stop: () => stopped.abort(), progress };
