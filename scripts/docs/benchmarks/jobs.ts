@@ -156,7 +156,7 @@ export const JOBS: Benchmarks = {
     title: "Trainings on desktops that come and go",
     about: [
       "The week has 20 tasks of 30 hours on ten desktops of two threads, in a trusted lab whose requester is away. Each desktop is in use for eight hours a day, starting an hour after the previous one, and its worker waits three more minutes. One loses its power every evening until its owner comes. The ideal time shares all idle threads perfectly, and moves tasks at no cost.",
-      "Workers, storage and contracts are real, on the virtual clock, and the tasks wait instead of running in containers. A task needs 30 s to start and saves every ten minutes. The real code copies, uploads and restores its state, which has a few bytes. Every result must have each epoch once.",
+      "The scheduler, its database and the sessions of the machines and the client are real, on a virtual clock and without sockets. The workers around those sessions are simulated, and the tasks wait instead of running in containers. A task needs 30 s to start and saves every ten minutes. The real code copies its state, which has a few bytes, uploads it to a real storage service, and restores it. Transfers take no time. Every result must have each epoch once.",
       "The overhead is that of a real Python task in a lab on one machine, which writes 100 MB after each of twelve epochs: to `/checkpoint`, or to `/tmp`, which is neither copied nor uploaded. It is the ratio of the medians of three runs, by the task's own wall clock.",
     ].join("\n\n"),
     labels: {
