@@ -85,7 +85,7 @@ describe("the scheduler's routes for jobs and tasks", () => {
     expect(await keptInputs(job)).to.deep.equal([job.tasks[1], job.tasks[3]]);
     await stopScheduledJob(as("ada"), keyOf(job), { now: true, signal });
     lab.restart();
-    lab.run(13 * DAY_MS, DAY_MS);
+    lab.run(29 * DAY_MS, DAY_MS);
     expect(await keptInputs(job)).to.deep.equal([job.tasks[1], ...job.tasks.slice(3)]);
     expect((await readRetryPage(as("ada"), keyOf(job), 0, signal)).tasks.length).to.be.below(40);
     expect((await stored())[0].stored.bytes).to.equal(bytesOnDisk());

@@ -121,7 +121,7 @@ describe("a lab's scheduler", () => {
         lab.runUntil(() => lab.readers.every(({ outcome }) => outcome !== undefined));
         const seen = ({ results }) => results.map(({ index, output }) => [index, output]);
         for (const reader of lab.readers) expect(seen(reader)).to.deep.equal(seen(reader.client));
-        lab.run(15 * DAY_MS, DAY_MS);
+        lab.run(31 * DAY_MS, DAY_MS);
 
         const billed = lab.clients.reduce((sum, client) => sum + expectEachTaskOnce(lab, client), 0);
         expect(lab.database.get("SELECT total(micros) AS micros FROM usage").micros).to.equal(billed);
@@ -255,7 +255,7 @@ describe("a lab's scheduler", () => {
       const lab = labOf(1);
       const job = lab.addJob("ada").submit(3, 1).finish();
       lab.runUntil(() => job.outcome);
-      lab.run(13 * DAY_MS, DAY_MS);
+      lab.run(29 * DAY_MS, DAY_MS);
       const identities = [{ name: "ada" }, { name: "admin", isAdministrator: true }, { name: "bob" }];
       const readers = identities.map((identity) => lab.addReader(job, identity));
       lab.run(1_000);
@@ -301,7 +301,7 @@ describe("a lab's scheduler", () => {
       lab.run(300);
       job.isOffline = true;
       lab.run(20_000, 1_000);
-      lab.run(15 * DAY_MS, DAY_MS);
+      lab.run(31 * DAY_MS, DAY_MS);
       const reader = lab.addReader(job);
       lab.runUntil(() => reader.outcome);
       expect(reader.results.map(({ index }) => index)).to.deep.equal([2]);

@@ -12,7 +12,7 @@ import type { Storage, Stored } from "../storage/storage.ts";
 import { SCHEDULER_LIMITS } from "./messages.ts";
 
 /** Storage keeps large payloads and the files of tasks for this long. */
-export const KEPT_SECONDS = 14 * 86_400;
+export const KEPT_SECONDS = 30 * 86_400;
 const MAX_BYTES = 2 ** 31 - 1;
 const TRANSFER_MS = 3_600_000;
 
