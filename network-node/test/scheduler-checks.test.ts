@@ -1,124 +1,234 @@
-// A user's job with its spot checks, on real connections to the scheduler. The machines' program doubles a number.
-import { setTimeout as sleep } from "node:timers/promises";
-import { MachineSession, Payloads } from "@conun/sdk/internal/scheduler";
-import { ScheduledJob, watchScheduledJob } from "@conun/sdk/internal/streams";
+// The spot checks of a job's readers, on real connections to the scheduler.
+import { rejects } from "node:assert/strict";
+import { weiOfThreadMicros } from "@conun/sdk/internal";
+import { readTaskReport } from "@conun/sdk/internal/scheduler";
+import { listScheduledJobs, shareScheduledJob } from "@conun/sdk/internal/status";
+import { watchScheduledJob } from "@conun/sdk/internal/streams";
 import { expect } from "chai";
-import { Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
-import { Database } from "../src/scheduler/database.ts";
 import { TaskTable } from "../src/scheduler/table.ts";
-import { keepConnected, serveScheduler } from "./lib/scheduler-sockets.ts";
+import { CheckedLab, right, rightOutputs, TASK_MICROS, wrong } from "./lib/checked-lab.ts";
 
 const TASKS = 200;
-const signer = Wallet.createRandom();
-const client = { address: signer.address, signer, tx: {} };
-const resources = { threads: 1, gpus: 0, gpuMemoryBytes: 0 };
-const program = { name: "double", bytes: Uint8Array.of(1), traits: { isDeterministic: false, resources } };
-const RIGHT = Array.from({ length: TASKS }, (_, number) => String(2 * number));
-const right = (number) => 2 * number;
-const wrong = (number) => 2 * number + 1_000;
+const FEW = 12;
+const { signal } = new AbortController();
 
-describe("the spot checks of a scheduler's job", () => {
-  let stack: AsyncDisposableStack;
-  let database: Database;
-  let url: string;
+describe("the spot checks of a scheduler's job", function () {
+  this.timeout(30_000);
+  let lab: CheckedLab;
 
   beforeEach(async () => {
-    stack = new AsyncDisposableStack();
-    database = stack.use(new Database(":memory:"));
-    ({ url } = stack.use(await serveScheduler(database, (error) => expect.fail(String(error)))));
+    lab = await new CheckedLab().start();
   });
-  afterEach(() => stack.disposeAsync());
+  afterEach(() => lab[Symbol.asyncDispose]());
 
-  function addMachine(compute, at) {
-    const payloads = new Payloads(undefined);
-    const outcomeOf = async ({ input }) => {
-      const { bytes } = await payloads.decode("input", input);
-      const number = Number(/<(\d+)>/.exec(Buffer.from(bytes).toString("latin1"))[1]);
-      await sleep(3);
-      const head = { type: "result", kind: "halted", code: 0, steps: 3_000 };
-      return { code: 0, micros: 600_000, output: await payloads.encode(head, Buffer.from(`${compute(number)}`)) };
-    };
-    const run = (task, done) => {
-      outcomeOf(task).then(done);
-      return { stop() {}, progress() {} };
-    };
-    const offer = { threads: compute.threads ?? 1, memoryMib: 4_096, gpus: 0 };
-    const session = new MachineSession({ offer, run, now: () => performance.now() });
-    return stack.use(keepConnected(`${url}/machine/pc${at}`, session)).connected;
-  }
-
-  /** The job stays open until it has so many checks. */
-  async function runOn(machines, checks = 0) {
-    await Promise.all(machines.map(addMachine));
-    const [outputs, warnings] = [[], []];
+  /** What one reader is given. `all` also has the results that were replaced. */
+  function reader(options = {}) {
+    const seen = { outputs: [], all: [], warnings: [], error: undefined };
     const onResult = async (result) => {
-      expect(result.index in outputs, "only a correction comes again").to.equal(result.check === "corrected");
-      outputs[result.index] = result.text();
+      if (result.index in seen.outputs) expect(result.check, "only a correction comes again").to.equal("corrected");
+      seen.outputs[result.index] = result.text();
+      seen.all.push(result);
     };
-    const options = { seed: 1n, onWarning: (text) => warnings.push(text) };
-    const job = new ScheduledJob({ client, validator: `${url}/client/ada`, program, options, onResult });
-    job.addAll(
-      RIGHT.keys().map((number) => `<${number}>`),
-      TASKS,
-    );
-    await until("the checks", () => job.checks.checked >= checks);
+    const parts = { onResult, options: { ...options, onWarning: (text) => seen.warnings.push(text) } };
+    const awaited = async (ending) => ({ ...seen, error: await ending.catch((error) => error) });
+    return { seen, parts, awaited };
+  }
+
+  /** The job stays open until `mayEnd` is true. */
+  async function run(tasks, { options, mayEnd = () => true, ...more } = {}) {
+    const { seen, parts, awaited } = reader(options);
+    const job = lab.submit(tasks, { ...parts, ...more });
+    await until("the checks", () => mayEnd(job, seen));
     job.end();
-    const error = await job.done.catch((cause) => cause);
-    return { job, outputs, warnings, error };
+    return { job, ...(await awaited(job.done)) };
   }
 
-  async function fetchAgain({ id }) {
-    const outputs = [];
-    const onResult = async (result) => outputs.push([result.index, result.text()]);
-    const parts = { client, validator: `${url}/client/ada`, options: {}, onResult };
-    await watchScheduledJob({ user: "ada", name: id, isPrivate: false }, parts);
-    return outputs.sort(([a], [b]) => a - b).map(([, text]) => text);
+  function read({ id }, check = {}, user = "ada") {
+    const { parts, awaited } = reader();
+    return awaited(
+      watchScheduledJob({ user: "ada", name: id, isPrivate: false }, { ...lab.as(user), ...parts, check }),
+    );
   }
 
-  it("repeats one task in 50 on another machine, in a job that lists leave out", async () => {
-    const { job, outputs, warnings, error } = await runOn([right, right], 4);
-    expect([outputs, warnings, error]).to.deep.equal([RIGHT, [], undefined]);
-    expect(job.checks).to.deep.equal({ checked: 4, corrected: 0, micros: 4 * 600_000 });
-    expect(database.get("SELECT total(micros) AS micros FROM jobs").micros).to.equal(job.micros);
-    expect(new TaskTable(database).newestJobs("ada", 9).map(({ name }) => name)).to.deep.equal([job.id]);
+  const textsOf = ({ all }) => all.toSorted((a, b) => a.index - b.index).map((result) => result.text());
+  const totalStarts = () => lab.starts.reduce((sum, starts) => sum + starts);
+
+  describe("by default", () => {
+    it("repeats one task in 50 on another machine, in a job that lists leave out", async () => {
+      await lab.addMachines(right, right);
+      const { job, outputs, warnings, error } = await run(TASKS, { mayEnd: ({ checks }) => checks.checked >= 4 });
+      expect([outputs, warnings, error]).to.deep.equal([rightOutputs(TASKS), [], undefined]);
+      expect(job.checks).to.deep.equal({ checked: 4, corrected: 0, micros: 4 * TASK_MICROS, suspects: [] });
+      const listed = await listScheduledJobs(lab.as("ada").validator, { limit: 9 }, signal);
+      expect(listed.map(({ name, micros }) => [name, micros])).to.deep.equal([[job.id, (TASKS + 4) * TASK_MICROS]]);
+      await read(job);
+      expect(lab.database.all("SELECT id FROM jobs"), "a second reading draws none").to.have.length(2);
+    });
+
+    it("ends without waiting for a check", async () => {
+      await lab.addMachines(right, right);
+      lab.holds = (_, count) => count > 1;
+      const { job, outputs } = await run(60, { mayEnd: () => lab.starts.includes(2) });
+      expect([outputs, job.checks.checked]).to.deep.equal([rightOutputs(60), 0]);
+    });
+
+    it("opens no further job in a lab with one machine", async () => {
+      await lab.addMachines(right);
+      const { outputs } = await run(60);
+      expect([outputs, lab.database.all("SELECT id FROM jobs").length]).to.deep.equal([rightOutputs(60), 1]);
+    });
+
+    it("is made by a reader that comes while the job runs", async () => {
+      await lab.addMachines(right, right);
+      lab.holds = () => true;
+      const leaving = new AbortController();
+      const job = lab.submit(60, { ...reader({ signal: leaving.signal }).parts, isDetachable: true });
+      job.end();
+      await job.stored();
+      leaving.abort();
+      await rejects(job.done);
+      lab.holds = (task) => task === 59 && lab.starts[18] < 2;
+      expect([(await read(job)).outputs, lab.starts[18]]).to.deep.equal([rightOutputs(60), 2]);
+    });
   });
 
-  it("opens no further job in a lab with one machine", async () => {
-    const { outputs } = await runOn([right]);
-    expect([outputs, database.all("SELECT id FROM jobs").length]).to.deep.equal([RIGHT, 1]);
+  describe("after a difference", () => {
+    it("replaces all results of an outvoted machine, also on the server", async () => {
+      await lab.addMachines(right, wrong, right);
+      const { job, outputs, warnings, error } = await run(TASKS, { check: { share: 0.01 } });
+      expect([outputs, error]).to.deep.equal([rightOutputs(TASKS), undefined]);
+      expect(warnings.join()).to.match(/^Machine pc1 gave a wrong result.*differ in standard output/);
+      expect(textsOf(await read(job))).to.deep.equal(rightOutputs(TASKS));
+    });
+
+    it("blames the one of two machines that cannot repeat its result, and gives it no further task", async () => {
+      await lab.addMachines(right, Math.random);
+      const { parts, seen } = reader();
+      const job = lab.submit(FEW, { ...parts, check: { share: 0.01 } });
+      await until("the corrections", () => job.checks.corrected > 0);
+      for (const task of [12, 13, 14, 15]) job.add({ stdin: Buffer.from(`<${task}>`) });
+      job.end();
+      await job.done;
+      expect([seen.outputs, lab.starts.slice(FEW)]).to.deep.equal([rightOutputs(16), [1, 1, 1, 1]]);
+      expect(seen.warnings[0]).to.contain("Machine pc1 gave a wrong result");
+      const { kept_bytes: kept, id } = lab.database.get("SELECT * FROM jobs WHERE name = ?", job.id);
+      const inputs = lab.database.get("SELECT total(length(bytes)) AS size FROM inputs").size;
+      expect(kept).to.equal(inputs + new TaskTable(lab.database).outputBytes(id, 0, 16));
+    });
+
+    it("blames no machine for a program whose results change", async () => {
+      await lab.addMachines(Math.random, Math.random, Math.random);
+      const { job, outputs, warnings, error } = await run(FEW, { check: { share: 1, wait: true } });
+      expect([outputs.length, warnings.length, error]).to.deep.equal([FEW, 1, undefined]);
+      expect(warnings[0]).to.contain("change from run to run");
+      expect((await read(job)).all).to.have.length(FEW);
+    });
+
+    const STAGES = {
+      "the difference is decided": (_, count) => count > 2,
+      "the faulty machine's tasks are redone": (task, count) => count > 1 && task % 37 !== 18,
+    };
+    for (const [stage, isHeld] of Object.entries(STAGES)) {
+      it(`gives a later reader no wrong result if the first has left while ${stage}`, async () => {
+        // The third machine joins after the first check has begun, so that this check finds a difference.
+        await lab.addMachines(right, wrong);
+        const leaving = new AbortController();
+        const third = Promise.withResolvers();
+        lab.holds = (task, count) => {
+          if (count === 2) third.resolve();
+          if (isHeld(task, count)) leaving.abort();
+          return isHeld(task, count) || task === TASKS - 1 || (count === 2 && !hasThird);
+        };
+        let hasThird = false;
+        const job = lab.submit(TASKS, { ...reader({ signal: leaving.signal }).parts, isDetachable: true });
+        job.end();
+        await third.promise;
+        await lab.addMachines(right);
+        hasThird = true;
+        await rejects(job.done, { name: "AbortError" });
+        lab.holds = () => false;
+        const later = await read(job, { share: 0 });
+        expect([textsOf(later), later.error]).to.deep.equal([rightOutputs(TASKS), undefined]);
+      });
+    }
+
+    describe("that no third machine decides", () => {
+      let job;
+      const close = (task) => 1_000.5 + task;
+
+      beforeEach(async () => {
+        await lab.addMachines(close, (task) => close(task) + 0.3);
+        const first = await run(FEW, { check: { share: 0.01, wait: true } });
+        expect([first.error.code, first.all]).to.deep.equal(["RESULTS_UNVERIFIED", []]);
+        expect(first.error.details.suspects).to.have.members(["pc0", "pc1"]);
+        job = first.job;
+      });
+
+      it("withholds the results from every reader, until there is a third machine", async () => {
+        const key = { user: "ada", name: job.id };
+        const { validator } = lab.as("ada");
+        await shareScheduledJob(validator, key, signal);
+        for (const { all, error } of [await read(job, { post: false }), await read(job, {}, "bob")])
+          expect([all, error.code]).to.deep.equal([[], "RESULTS_UNVERIFIED"]);
+        await rejects(readTaskReport(validator, key, 0, signal), /in doubt/);
+
+        await lab.addMachines(close);
+        expect(textsOf(await read(job))).to.deep.equal([...Array(FEW).keys()].map((task) => `${close(task)}`));
+        expect((await read(job, {}, "bob")).all).to.have.length(FEW);
+      });
+
+      it("accepts the results within a larger tolerance", async () => {
+        const before = totalStarts();
+        expect((await read(job, { tolerance: 0.01 })).all).to.have.length(FEW);
+        expect([(await read(job)).all.length, totalStarts()]).to.deep.equal([FEW, before]);
+      });
+    });
   });
 
-  it("replaces all results of an outvoted machine, also on the server", async () => {
-    // The faulty machine has most threads, so that the sample cannot miss it.
-    const { job, outputs, warnings, error } = await runOn([right, Object.assign(wrong.bind(), { threads: 4 }), right]);
-    expect([outputs, error]).to.deep.equal([RIGHT, undefined]);
-    expect(warnings).to.have.length(1);
-    expect(warnings[0]).to.contain("Machine pc1 gave a wrong result").and.contain("differ in standard output");
-    expect(await fetchAgain(job)).to.deep.equal(RIGHT);
-  });
+  describe("on request", () => {
+    it("finds a single wrong result with a share of 1, and hands out none before that", async () => {
+      const oddOnce = (task) => (task === 7 && lab.starts[7] === 1 ? wrong(task) : right(task));
+      await lab.addMachines(oddOnce, oddOnce, oddOnce);
+      const all = await run(FEW, { check: { share: 1, wait: true } });
+      expect([textsOf(all), all.error]).to.deep.equal([rightOutputs(FEW), undefined]);
+      expect(new Set(all.all.map(({ check }) => check))).to.deep.equal(new Set(["sampled", "corrected"]));
+    });
 
-  it("blames the one of two machines that cannot repeat its result", async function () {
-    this.timeout(20_000);
-    const { job, outputs, warnings, error } = await runOn([right, Math.random]);
-    expect([outputs, error]).to.deep.equal([RIGHT, undefined]);
-    expect(warnings[0]).to.contain("Machine pc1 gave a wrong result");
-    expect(await fetchAgain(job)).to.deep.equal(RIGHT);
-    const { kept_bytes: kept, id } = database.get("SELECT * FROM jobs WHERE name = ?", job.id);
-    expect(kept).to.equal(new TaskTable(database).outputBytes(id, 0, TASKS));
-  });
+    it("checks a job that has ended, with enough results of each machine for a confidence", async () => {
+      await lab.addMachines(right, right);
+      const { job } = await run(60, { isChecked: false });
+      const verdicts = [];
+      await read(job, { confidence: 0.5, onVerdict: ({ outcome }) => verdicts.push(outcome) });
+      // Each machine has one check for the default share, and seven for the confidence.
+      expect([totalStarts(), verdicts]).to.deep.equal([60 + 2 * 8, ["passed"]]);
+      expect((await read(job, { share: 2 })).error.message).to.contain("check.share");
+    });
 
-  it("fails if two machines disagree and there is no third", async function () {
-    this.timeout(20_000);
-    const { job, error } = await runOn([right, wrong]);
-    expect(error).to.include({ code: "RESULTS_UNVERIFIED" });
-    expect(error.details.suspects).to.have.members(["pc0", "pc1"]);
-    expect(await fetchAgain(job).catch(({ message }) => message)).to.contain("no longer keeps");
-  });
+    it("compares with the user's function, which a later reader must give again", async () => {
+      await lab.addMachines(right, wrong);
+      const compare = (a, b) => a.text() % 1_000 === b.text() % 1_000;
+      const { job, error } = await run(FEW, { options: { compare }, check: { share: 1 } });
+      expect([error, job.checks.checked]).to.deep.equal([undefined, FEW]);
+      expect((await read(job, { share: 1 })).error.message).to.contain("must be given again");
+    });
 
-  it("blames no machine for a program whose results change", async () => {
-    const { outputs, warnings, error } = await runOn([Math.random, Math.random, Math.random]);
-    expect([outputs.length, warnings.length, error]).to.deep.equal([TASKS, 1, undefined]);
-    expect(warnings[0]).to.contain("change from run to run");
+    it("says how many checks it could not make without a second machine, a budget or the inputs", async () => {
+      const check = { share: 1, wait: true };
+      await lab.addMachines(right);
+      const alone = await run(FEW, { check });
+      expect([alone.outputs, alone.all[0].check]).to.deep.equal([rightOutputs(FEW), "unchecked"]);
+      expect(alone.warnings[0]).to.contain(`${FEW} of the requested checks were not made`);
+
+      await lab.addMachines(right);
+      const budget = (FEW + 2) * TASK_MICROS;
+      const { job } = await run(FEW, { options: { budget: weiOfThreadMicros(budget) } });
+      expect((await read(job, check)).warnings[0]).to.contain("requested checks were not made");
+      const [{ micros }] = await listScheduledJobs(lab.as("ada").validator, { prefix: job.id, limit: 1 }, signal);
+      expect(micros).to.equal(budget);
+
+      lab.database.run("DELETE FROM inputs");
+      expect((await read(alone.job, check)).warnings[0]).to.contain(`${FEW} of the requested checks`);
+    });
   });
 });

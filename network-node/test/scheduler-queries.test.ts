@@ -28,7 +28,7 @@ describe("the scheduler's routes for jobs and tasks", () => {
   const refusalOf = (request) => request.then(JSON.stringify, (error) => error.message);
   const stored = () => listScheduledJobs(as("ada"), { of: "stored", limit: 1_000 }, signal);
   const bytesOnDisk = () =>
-    ["inputs", "failed_inputs", "outputs"]
+    ["inputs", "outputs"]
       .map((table) => lab.database.get(`SELECT total(length(bytes)) AS size FROM ${table}`).size)
       .reduce((sum, size) => sum + size);
 
@@ -58,7 +58,7 @@ describe("the scheduler's routes for jobs and tasks", () => {
       const [, name, path] = /^\/(\w+)(.*)$/.exec(request.url);
       const caller = { role: "client", name, isAdministrator: name === "admin" } as const;
       const carryOut = (order) => lab.process([order]);
-      const parts = { carryOut, blockageOf: (id) => lab.scheduler.blockageOf(id) };
+      const parts = { carryOut, waitReasonOf: (id) => lab.scheduler.waitReasonOf(id) };
       const place = new URL(path, as(name));
       answerQuery(request, response, { place, caller, table: new TaskTable(lab.database), server: parts });
     });

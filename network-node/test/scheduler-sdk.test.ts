@@ -9,7 +9,7 @@ import { programOf, SdkLab, TASK_MICROS } from "./lib/scheduler-sdk.ts";
 const [DOUBLE, SUM, SEED] = [programOf("double"), programOf("sum"), programOf("seed")];
 
 const costOf = (tasks) => weiOfThreadMicros(tasks * TASK_MICROS);
-const textsOf = async (job: Job) => (await job.gather()).map((result) => result.text().trim());
+const textsOf = async (job: Job, options = {}) => (await job.gather(options)).map((result) => result.text().trim());
 
 describe("the SDK on a lab's scheduler", function () {
   this.timeout(30_000);
@@ -31,14 +31,30 @@ describe("the SDK on a lab's scheduler", function () {
       }
       const job = await conun.map(DOUBLE, inputs(), { onWarning: expect.fail });
       const doubled = Array.from({ length: 1_100 }, (_, index) => `${2 * index}`);
-      for await (const _ of job.results()) break;
-      expect(await textsOf(job)).to.deep.equal(doubled);
+      for await (const _ of job.results({ check: false })) break;
+      expect(await textsOf(job, { check: false })).to.deep.equal(doubled);
       expect(await job.settle()).to.include({ spent: costOf(1_100), refunded: 0n });
 
       const attached = await lab.connect().attach(job.id);
       expect([attached.spec.taskCount, await textsOf(attached)]).to.deep.equal([1_100n, doubled]);
       expect(lab.started).to.have.length(1_100);
       await rejects(attached.verify(), { code: "ARGUMENT_INVALID", message: /scheduler runs job .* `verify`/ });
+    });
+
+    it("has its results checked as a reader asks, also long after its end", async () => {
+      const { id } = await conun.map(DOUBLE, ["1", "2", "3"]);
+      const job = await lab.connect().attach(id);
+      await job.wait();
+      const results = await job.gather({ check: { share: 1 } });
+      expect(results.map(({ check }) => check)).to.deep.equal(["sampled", "sampled", "sampled"]);
+      expect([lab.started.length, (await job.settle()).spent]).to.deep.equal([6, costOf(6)]);
+    });
+
+    it("compares the runs of its checks with its own function", async () => {
+      const compared = [];
+      const compare = (a, b, task) => compared.push([task, a.text(), b.text()]) > 0;
+      await (await conun.map(DOUBLE, ["4"], { compare })).gather({ check: { share: 1 } });
+      expect(compared).to.deep.equal([[0, "8\n", "8\n"]]);
     });
 
     it("draws new random numbers, unless it gets a job's seed", async () => {

@@ -34,7 +34,7 @@ describe("a lab's scheduler on WebSockets", function () {
     const ids = [];
     for (const lost of [new Database(":memory:"), new Database(":memory:")]) {
       const table = new TaskTable(stack.use(lost));
-      for (const index of [0, 1]) table.addTask(1, index, RESOURCES, Uint8Array.of());
+      for (const index of [0, 1]) table.addTask(1, index, { ...RESOURCES, avoid: [], replaces: null }, Uint8Array.of());
       ids.push(...lost.all("SELECT id FROM tasks").map(({ id }) => id));
       await sleep(5);
     }

@@ -283,7 +283,8 @@ describe("a lab's scheduler", () => {
 
     it("deletes the oldest fetched results when their user needs the room", () => {
       const lab = labOf(1);
-      lab.quota = { ...lab.quota, bytes: 5_000 };
+      // Each job keeps about 2,000 bytes of inputs, and as many of outputs.
+      lab.quota = { ...lab.quota, bytes: 10_000 };
       const jobs = [1, 2, 3].map(() => {
         const job = lab.addJob("ada").submit(2, 1, { padding: 1_000 }).finish();
         lab.run(3_000);

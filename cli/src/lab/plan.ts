@@ -46,7 +46,8 @@ interface ScheduledPlan extends TaskTerms, Pick<PoolPlan, "isDeterministic" | "r
   readonly tasks: number;
   /** Wei. */
   readonly budget: bigint | undefined;
-  readonly isChecked: boolean;
+  /** That of `--check`. */
+  readonly share: number | undefined;
 }
 
 /** The plan of a job that the lab's scheduler runs. */
@@ -54,19 +55,21 @@ export function scheduledPlan(plan: ScheduledPlan, names: Names): string {
   const { tasks, resources, memoryBytes, outputBytes, storesFiles, budget } = plan;
   const space = spaceText(memoryBytes, storesFiles ? undefined : outputBytes);
   const readers = readersText(plan, names);
-  const checks = Math.floor(tasks / SAMPLE.tasks);
-  const sample =
-    checks === 0
-      ? `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`
-      : `another machine repeats up to ${count(checks, "task")}`;
   return pairs([
     ["tasks", `${tasks.toLocaleString("en")}, for pool ${names.pool(names.directory?.pool?.id ?? 0)}`],
     ["limits", `${space} per task, for at most ${duration(resources.seconds)}`],
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ["quota", `${budget === undefined ? "" : `${usageText(budget, "up to")}; `}only the time used counts`],
-    ["checks", plan.isChecked ? sample : "spot checks are off"],
+    ["checks", sampleText(plan)],
     ["data", readers === undefined ? scheduledDataText(false) : `private; only you and ${readers} can read it`],
   ]);
+}
+
+function sampleText({ tasks, share }: ScheduledPlan): string {
+  if (share === 0) return "spot checks are off";
+  if (share !== undefined) return `another machine repeats at least ${count(Math.ceil(share * tasks), "task")}`;
+  if (tasks < SAMPLE.tasks) return `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`;
+  return `another machine repeats up to ${count(Math.floor(tasks / SAMPLE.tasks), "task")}`;
 }
 
 /** An amount after its bound, such as "up to". An amount too small to show is a bound itself. */

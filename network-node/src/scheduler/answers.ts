@@ -9,7 +9,7 @@ export interface Query {
   /** Undefined for a machine or a validator, which can list jobs but has none. */
   readonly caller: Peer | undefined;
   readonly table: TaskTable;
-  readonly server: Pick<SchedulerServer, "blockageOf" | "carryOut">;
+  readonly server: Pick<SchedulerServer, "waitReasonOf" | "carryOut">;
 }
 
 interface Refusal {
@@ -22,6 +22,7 @@ export type Answer = { readonly body: object } | Refusal;
 
 export const INVALID: Refusal = { status: 400, code: CODES.params, message: "the query is invalid" };
 export const NO_JOB: Refusal = { status: 404, code: CODES.params, message: "there is no such job" };
+export const UNSAVED: Refusal = { status: 503, code: CODES.down, message: "the table cannot be saved" };
 
 /** Whether a caller may read, stop and free the jobs of a user. */
 export const mayManage = (caller: Peer | undefined, user: string): boolean =>

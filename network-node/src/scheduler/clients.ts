@@ -1,10 +1,12 @@
 // What the scheduler does with its clients' messages, and what it tells them.
-import { type ClientMessage, hasEnded, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import { type ClientMessage, hasEnded, NO_OFFER, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import { enforceBudget } from "./budget.ts";
 import { cancel, close, finishClosing } from "./cancellation.ts";
+import { checkedJobOf, repetitionOf } from "./checks.ts";
 import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
 import { noteFetched } from "./kept-outputs.ts";
-import { type Blockage, blockageOf } from "./placement.ts";
-import type { JobRow } from "./table.ts";
+import { obstacleOf, type WaitReason, waitReasonOf } from "./placement.ts";
+import type { JobRow, TaskSettings } from "./table.ts";
 
 type Message<Type> = Extract<ClientMessage, { type: Type }>;
 /** Why a request is refused, with a sentence for the user. */
@@ -14,6 +16,9 @@ type Refusal = readonly [code: RefusalCode, message: string] | undefined;
 const WINDOW = 1024;
 /** An open job that has had no client for this long may lack tasks. It is cancelled once those that it has are done. */
 const ABANDONED_AFTER_MS = 24 * 3_600_000;
+/** Stands in for a repetition whose input is no longer kept. It is withdrawn at once. */
+const LOST_TASK: TaskSettings = { ...NO_OFFER, threads: 1, seconds: 1, avoid: [], replaces: null };
+const NOTHING = new Uint8Array(0);
 const LOST: Refusal = [
   "JOB_UNKNOWN",
   "The server has lost a part of this job, probably because it was restored from a backup.",
@@ -56,11 +61,13 @@ export class Clients {
       finishClosing(cluster, job);
       const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
       if (row.status === "open" && isAbandoned && job.next === undefined) close(cluster, job);
+      // No check waits for a machine that is off.
+      while (row.checks !== null && job.next && obstacleOf(cluster, job)) this.#withdraw(job, job.next.index);
       if (row.checks !== null && isAbandoned) {
         cancel(cluster, job);
         noteFetched(cluster, job, row.results);
       }
-      for (const [peer, watcher] of watchers) this.#tellBlockage(peer, watcher, job, blockageOf(cluster, job));
+      for (const [peer, watcher] of watchers) this.#tellObstacle(peer, watcher, job, waitReasonOf(cluster, job));
     }
   }
 
@@ -70,10 +77,16 @@ export class Clients {
     const isSealed = row.status !== "open";
     if (watcher.accepted < row.tasks || watcher.isSealed !== isSealed) {
       // A client that leaves once its tasks are stored must first hear that they cannot be paid.
-      const blockage = blockageOf(cluster, job);
-      if (blockage?.obstacle === "quota") this.#tellBlockage(peer, watcher, job, blockage);
+      const reason = waitReasonOf(cluster, job);
+      if (reason?.obstacle === "quota") this.#tellObstacle(peer, watcher, job, reason);
       cluster.send(peer, { type: "accepted", job: row.name, count: row.tasks, isSealed });
       Object.assign(watcher, { accepted: row.tasks, isSealed });
+    }
+    if (watcher.checkState !== job.checkState) {
+      watcher.checkState = job.checkState;
+      const sampleFrom = hasEnded(row) ? row.results : row.fetched;
+      const facts = { isOwn: peer.name === row.user, createdAt: row.createdAt, sampleFrom };
+      cluster.send(peer, { type: "checks", job: row.name, ...job.checkState, ...facts });
     }
     const until = Math.min(row.results, watcher.confirmed + WINDOW);
     for (const { bytes, ...result } of cluster.table.results(row.id, watcher.results, until)) {
@@ -86,8 +99,8 @@ export class Clients {
     this.#detach(peer, row.name);
   }
 
-  #tellBlockage(peer: Peer, watcher: Watcher, { row, next }: Job, blockage: Blockage | undefined): void {
-    const { obstacle = null, detail } = blockage ?? {};
+  #tellObstacle(peer: Peer, watcher: Watcher, { row, next }: Job, reason: WaitReason | undefined): void {
+    const { obstacle = null, detail } = reason ?? {};
     if (obstacle === watcher.obstacle) return;
     watcher.obstacle = obstacle;
     this.#cluster.send(peer, { type: "blocked", job: row.name, obstacle, detail, index: next?.index });
@@ -103,7 +116,9 @@ export class Clients {
     if (job.row.user !== peer.name) return ["JOB_PRIVATE", "Only the job's user can change it."];
     switch (message.type) {
       case "submit":
-        return this.#submit(job, message, payload);
+        return this.#submit(job, message.index, { ...message, avoid: [], replaces: null }, payload);
+      case "repeat":
+        return this.#repeat(job, message);
       case "end":
         if (job.row.status !== "open") return undefined;
         if (message.tasks !== job.row.tasks)
@@ -119,10 +134,14 @@ export class Clients {
     }
   }
 
-  #open(peer: Peer, { job: name, accepted, fetched, ...settings }: Message<"open">, description: Uint8Array): Refusal {
+  #open(peer: Peer, { job: name, accepted, fetched, ...settings }: Message<"open">, payload: Uint8Array): Refusal {
     const { table, now } = this.#cluster;
     const stored = table.job(peer.name, name);
     if (stored === undefined && accepted + fetched > 0) return LOST;
+    const checked = settings.checks === undefined ? undefined : table.job(peer.name, settings.checks);
+    if (settings.checks !== undefined && checked === undefined) return LOST;
+    const description = checked === undefined ? payload : table.description(checked.id);
+    if (checked !== undefined) settings.isPrivate = checked.isPrivate === 1;
     // Each encryption of a description gives other bytes.
     const isSame = ({ id, isPrivate }: JobRow): boolean =>
       settings.isPrivate ? isPrivate === 1 : Buffer.compare(table.description(id), description) === 0;
@@ -161,13 +180,24 @@ export class Clients {
     return undefined;
   }
 
-  #submit(job: Job, task: Message<"submit">, input: Uint8Array): Refusal {
+  #repeat(job: Job, message: Message<"repeat">): Refusal {
+    const cluster = this.#cluster;
+    const checked = checkedJobOf(cluster, job);
+    if (checked === undefined) return ["ARGUMENT_INVALID", "Only a job of checks repeats tasks."];
+    if (message.index < job.row.tasks) return undefined;
+    const repetition = repetitionOf(cluster, checked, message);
+    const refusal = this.#submit(job, message.index, ...(repetition ?? [LOST_TASK, NOTHING]));
+    if (repetition === undefined && !hasEnded(job.row)) this.#withdraw(job, message.index);
+    enforceBudget(cluster, job);
+    return refusal;
+  }
+
+  #submit(job: Job, index: number, task: TaskSettings, input: Uint8Array): Refusal {
     const cluster = this.#cluster;
     const { row, account } = job;
-    if (task.index < row.tasks || row.status === "closing" || row.status === "cancelled") return undefined;
+    if (index < row.tasks || row.status === "closing" || row.status === "cancelled") return undefined;
     if (row.status !== "open") return ["ARGUMENT_INVALID", "The job takes no more tasks."];
-    if (task.index > row.tasks)
-      return ["ARGUMENT_INVALID", `The job's next task has index ${row.tasks}, not ${task.index}.`];
+    if (index > row.tasks) return ["ARGUMENT_INVALID", `The job's next task has index ${row.tasks}, not ${index}.`];
     if (account.inputBytes + input.length > account.quota.bytes) {
       cancel(cluster, job);
       return [
@@ -192,7 +222,7 @@ export class Clients {
     }
     const task = cluster.assigned.get(stored.id) ?? stored;
     cluster.apply(task, { type: "withdraw" });
-    cluster.addResult(task, { code: WITHDRAWN, micros: 0, machine: "" }, new Uint8Array(0));
+    cluster.addResult(task, { code: WITHDRAWN, micros: 0, machine: "", mayRetry: false }, NOTHING);
   }
 
   #detach(peer: Peer, name: string): void {

@@ -1,19 +1,19 @@
 import {
   billedThreadsOf,
+  type CheckState,
   hasEnded,
   NO_OFFER,
   type Obstacle,
   type Offer,
   RESOURCES,
   type Resources,
-  type TaskResult,
   type ToClient,
   type ToMachine,
 } from "@conun/sdk/internal/scheduler";
 import type { Period } from "../access/periods.ts";
 import { appendLeaf, sha256 } from "./result-tree.ts";
 import { PARTS, Share } from "./share.ts";
-import type { JobRow, StoredBytes, TaskRow, TaskTable } from "./table.ts";
+import type { JobRow, StoredBytes, StoredResult, TaskRow, TaskTable } from "./table.ts";
 import { type TaskEvent, transition } from "./transition.ts";
 
 /** One authenticated connection. */
@@ -58,6 +58,7 @@ export interface Watcher {
   /** How many of those results it has confirmed. */
   confirmed: number;
   obstacle: Obstacle | null;
+  checkState?: CheckState;
 }
 
 /** A task's checkpoint in storage, as a machine has last reported it. */
@@ -75,6 +76,8 @@ export interface Job {
   readonly account: Account;
   readonly share: Share;
   readonly assigned: Set<TaskRow>;
+  /** It is replaced when it changes. */
+  checkState: CheckState;
   /** Of its unfinished tasks, by their ids. */
   readonly saves: Map<number, Save>;
   /**
@@ -157,7 +160,7 @@ export class Cluster {
     const account = this.accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
     const unknown = { next: undefined, usualMs: undefined, reservation: undefined };
     const empty = { share: new Share(), assigned: new Set<TaskRow>(), declined: new Map(), watchers: new Map() };
-    const job: Job = { row, account, saves: new Map(), ...empty, ...unknown };
+    const job: Job = { row, account, saves: new Map(), checkState: JSON.parse(row.checkState), ...empty, ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -225,14 +228,14 @@ export class Cluster {
   }
 
   /** Stores and bills the result of a task that has just become finished. */
-  addResult(task: TaskRow, result: Pick<TaskResult, "code" | "machine" | "micros">, output: Uint8Array): void {
+  addResult(task: TaskRow, result: StoredResult, output: Uint8Array): void {
     const { table } = this;
     const job = this.jobOf(task);
     const { row, account } = job;
     const { micros } = result;
-    const input = table.takeInput(task.id);
+    const input = table.input(task.id);
     const leaf = { index: task.index, ...result, inputHash: sha256(input), outputHash: sha256(output) };
-    table.addResult(row.id, row.results, leaf, output);
+    table.addResult(task, row.results, leaf, output);
     const gpuMicros = Math.round((micros * task.gpus) / billedThreadsOf(task));
     table.addUsage(row.user, this.now, { micros, gpuMicros, jobs: 0 });
     row.peaks = appendLeaf(row.peaks, row.results++, leaf);
@@ -240,6 +243,8 @@ export class Cluster {
     account.usedMicros += micros;
     this.addBytes(job, "inputBytes", -input.length);
     this.addBytes(job, "outputBytes", output.length);
+    if (row.checks === null) this.keep(job, input.length);
+    else table.deleteInput(task.id);
     this.setStatus(job, row.status);
   }
 
@@ -247,6 +252,12 @@ export class Cluster {
     job.row[kind] += bytes;
     job.account[kind] += bytes;
     this.changedJobs.add(job);
+  }
+
+  /** Counts bytes that may be freed later: see kept-outputs.ts. */
+  keep(job: Job, bytes: number): void {
+    this.addBytes(job, "keptBytes", bytes);
+    job.row.fetchedAt = this.now;
   }
 
   setStatus(job: Job, status: JobRow["status"]): void {

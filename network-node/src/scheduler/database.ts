@@ -14,7 +14,8 @@ const MIGRATIONS = [
     input_bytes INTEGER NOT NULL DEFAULT 0, output_bytes INTEGER NOT NULL DEFAULT 0,
     kept_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL, budget INTEGER,
     is_over_budget INTEGER NOT NULL DEFAULT 0, is_private INTEGER NOT NULL, is_mixed INTEGER NOT NULL, checks TEXT,
-    is_shared INTEGER NOT NULL DEFAULT 0, UNIQUE (name, user));
+    is_shared INTEGER NOT NULL DEFAULT 0, check_state TEXT NOT NULL, check_micros INTEGER NOT NULL DEFAULT 0,
+    UNIQUE (name, user));
   CREATE INDEX jobs_of_users ON jobs (user, id);
   CREATE INDEX live_jobs ON jobs (id) WHERE status IN ('open', 'complete', 'closing');
   CREATE INDEX kept_jobs ON jobs (fetched_at) WHERE kept_bytes > 0;
@@ -25,12 +26,12 @@ const MIGRATIONS = [
     status TEXT NOT NULL, machines TEXT NOT NULL, lost TEXT NOT NULL, starts INTEGER NOT NULL);
   CREATE INDEX unfinished_tasks ON tasks (job, status, "index") WHERE status != 'finished';
   CREATE TABLE inputs (task INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
-  CREATE TABLE failed_inputs (
-    job INTEGER NOT NULL, "index" INTEGER NOT NULL, task INTEGER NOT NULL, bytes BLOB NOT NULL, UNIQUE (job, "index"));
   CREATE TABLE results (
     job INTEGER NOT NULL, position INTEGER NOT NULL, "index" INTEGER NOT NULL, code INTEGER NOT NULL,
     micros INTEGER NOT NULL, machine TEXT NOT NULL, input_hash BLOB NOT NULL, output_hash BLOB NOT NULL,
+    task INTEGER NOT NULL, may_retry INTEGER NOT NULL, is_corrected INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (job, position)) WITHOUT ROWID;
+  CREATE INDEX retriable_results ON results (job, "index") WHERE may_retry;
   CREATE TABLE outputs (job INTEGER NOT NULL, position INTEGER NOT NULL, bytes BLOB NOT NULL, UNIQUE (job, position));
   CREATE TABLE usage (
     user TEXT NOT NULL, day INTEGER NOT NULL, micros INTEGER NOT NULL, gpu_micros INTEGER NOT NULL, jobs INTEGER NOT NULL,

@@ -1,4 +1,4 @@
-// The inputs that a retry needs: those of failed tasks, and of the tasks that a cancelled job has dropped.
+// The inputs that retries and spot checks need: those of finished tasks, and of the tasks that a cancelled job has dropped.
 import type { Database } from "./database.ts";
 
 export interface KeptInput {
@@ -8,11 +8,11 @@ export interface KeptInput {
   readonly size: number;
 }
 
-/** A dropped task's input stays where it was, so that a cancellation needs no room on the disk. */
+const FINISHED = "FROM results JOIN inputs USING (task) WHERE job = ?1";
 const DROPPED = `FROM tasks JOIN inputs ON task = tasks.id WHERE job = ?1 AND status = 'queued' AND status != 'finished'
   AND (SELECT status FROM jobs WHERE id = ?1) = 'cancelled'`;
 
-/** The queries for those inputs. The caller makes the transaction, and counts the bytes. */
+/** The queries for those inputs, which stay where they were. The caller makes the transaction, and counts the bytes. */
 export class KeptInputs {
   readonly #database: Database;
 
@@ -20,30 +20,22 @@ export class KeptInputs {
     this.#database = database;
   }
 
-  /** Call it before the task's result is stored. @returns The size of the input. */
-  addFailed(task: number): number {
-    const sql = `INSERT INTO failed_inputs SELECT job, "index", id, bytes FROM tasks JOIN inputs ON task = id WHERE id = ?
-      RETURNING length(bytes) AS size`;
-    return (this.#database.get(sql, task) as KeptInput).size;
-  }
-
-  /** In the order of their indexes. */
+  /** Those that a retry may need, in the order of their indexes. */
   list(job: number, from: number, limit: number): KeptInput[] {
-    const sql = `SELECT "index", task, length(bytes) AS size FROM failed_inputs WHERE job = ?1 AND "index" >= ?2
+    const sql = `SELECT "index", task, length(bytes) AS size ${FINISHED} AND may_retry AND "index" >= ?2
       UNION ALL SELECT "index", task, length(bytes) ${DROPPED} AND "index" >= ?2 ORDER BY "index" LIMIT ?3`;
     return this.#database.all(sql, job, from, limit);
   }
 
-  bytes(job: number, { index, task }: KeptInput): Uint8Array {
-    const sql = `SELECT bytes FROM failed_inputs WHERE job = ? AND "index" = ? UNION ALL SELECT bytes FROM inputs WHERE task = ?`;
-    return (this.#database.get(sql, job, index, task) as { bytes: Uint8Array }).bytes;
+  /** The id of the task that has a result at this position, if its input is kept. */
+  taskAt(job: number, position: number): number | undefined {
+    return this.#database.get<KeptInput>(`SELECT task ${FINISHED} AND position = ?2`, job, position)?.task;
   }
 
   /** @returns The number of bytes that were freed. */
   delete(job: number): number {
-    const rows = ["failed_inputs WHERE job = ?1", `inputs WHERE task IN (SELECT task ${DROPPED})`].flatMap((kept) =>
-      this.#database.all<KeptInput>(`DELETE FROM ${kept} RETURNING length(bytes) AS size`, job),
-    );
-    return rows.reduce((sum, { size }) => sum + size, 0);
+    const sql = `DELETE FROM inputs WHERE task IN (SELECT task ${FINISHED} UNION ALL SELECT task ${DROPPED})
+      RETURNING length(bytes) AS size`;
+    return this.#database.all<KeptInput>(sql, job).reduce((sum, { size }) => sum + size, 0);
   }
 }

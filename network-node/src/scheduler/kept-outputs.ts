@@ -1,8 +1,7 @@
 // An output stays until its user has fetched it. After that it can be fetched again, while time and the quota allow.
-// The inputs that a retry needs are kept on the same terms.
+// The inputs that retries and spot checks need are kept on the same terms.
 import { KEPT_SECONDS } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
-import type { TaskRow } from "./table.ts";
 
 /** One sweep frees the outputs of at most this many jobs for each reason, so that its transaction stays short. */
 const JOBS_AT_ONCE = 50;
@@ -12,20 +11,15 @@ export function noteFetched(cluster: Cluster, job: Job, count: number): void {
   if (count <= row.fetched) return;
   const bytes = cluster.table.outputBytes(row.id, row.fetched, count);
   cluster.addBytes(job, "outputBytes", -bytes);
-  keep(cluster, job, bytes);
+  cluster.keep(job, bytes);
   row.fetched = count;
-}
-
-/** Call it before the task's result is stored. */
-export function keepFailedInput(cluster: Cluster, task: TaskRow): void {
-  keep(cluster, cluster.jobOf(task), cluster.table.keptInputs.addFailed(task.id));
 }
 
 /** Call it when a job has been cancelled. */
 export function keepDroppedInputs(cluster: Cluster, job: Job): void {
   const { inputBytes } = job.row;
   cluster.addBytes(job, "inputBytes", -inputBytes);
-  keep(cluster, job, inputBytes);
+  cluster.keep(job, inputBytes);
 }
 
 /** Deletes the outputs of a job that has ended, also the unfetched ones, and its kept inputs. */
@@ -46,11 +40,6 @@ export function freeOutputs(cluster: Cluster): void {
       if (isOver()) free(cluster, cluster.load(row));
     }
   }
-}
-
-function keep(cluster: Cluster, job: Job, bytes: number): void {
-  cluster.addBytes(job, "keptBytes", bytes);
-  job.row.fetchedAt = cluster.now;
 }
 
 /** Spares the outputs that a connected client has yet to get. */

@@ -1,10 +1,9 @@
 // What the scheduler does with its machines' messages, and with their silence.
 import { billedThreadsOf, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
-import { enforceBudget, withinBudget } from "./budget.ts";
+import { enforceBudget, restOfBudget } from "./budget.ts";
+import { checkedJobOf, replaceResult } from "./checks.ts";
 import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
-import { keepFailedInput } from "./kept-outputs.ts";
 import { dispatch, mustGiveWay } from "./placement.ts";
-import { replaceResult } from "./replacement.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
@@ -107,7 +106,7 @@ function resumable(cluster: Cluster, { name }: Machine, id: number): TaskRow | u
 /** Lets a machine that was lost go on with a task. */
 function resume(cluster: Cluster, machine: Machine, id: number): boolean {
   const task = resumable(cluster, machine, id);
-  if (task === undefined) return false;
+  if (task === undefined || cluster.jobOf(task).checkState.faulty.includes(machine.name)) return false;
   if (task.state.status === "queued" && !canAfford(cluster.jobOf(task).account, task)) return false;
   return cluster.apply(task, { type: "resume", machine: machine.name });
 }
@@ -136,12 +135,17 @@ function finish(
 ): void {
   cluster.apply(task, { type: "finish", machine: name });
   const job = cluster.jobOf(task);
-  // The server cannot tell which tasks of a private job have failed.
-  if (result.isFailure || job.row.isPrivate) keepFailedInput(cluster, task);
   const used = Math.min(result.micros * billedThreadsOf(task), limitMicrosOf(task));
-  const stored = { code: result.code, micros: withinBudget(job, used), machine: name };
+  const micros = Math.min(used, restOfBudget(cluster, job));
+  const mayRetry = result.isFailure === true || job.row.isPrivate === 1;
+  const stored = { code: result.code, micros, machine: name, mayRetry };
   cluster.addResult(task, stored, output);
-  replaceResult(cluster, task, stored, output);
+  const checked = checkedJobOf(cluster, job);
+  if (checked !== undefined) {
+    checked.row.checkMicros += micros;
+    cluster.changedJobs.add(checked);
+    if (task.replaces !== null) replaceResult(cluster, checked, task.replaces, stored, output);
+  }
   if (result.isFailure) job.row.failed++;
   const ms = used / billedThreadsOf(task) / 1000;
   job.usualMs = SMOOTHING * ms + (1 - SMOOTHING) * (job.usualMs ?? ms);

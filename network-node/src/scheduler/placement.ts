@@ -32,8 +32,8 @@ const roomIn = (machine: Machine, task: TaskRow, resource: keyof Offer): number 
   task[resource] === 0 ? Number.POSITIVE_INFINITY : freeOn(machine, resource) / task[resource];
 
 /** Whether a machine would take a task if it were idle. */
-const suits = ({ name, offer }: Machine, { declined }: Job, task: TaskRow): boolean =>
-  fits(task, offer) && !declined.has(name) && !task.avoid.includes(name);
+const suits = ({ name, offer }: Machine, { declined, checkState }: Job, task: TaskRow): boolean =>
+  fits(task, offer) && !declined.has(name) && !task.avoid.includes(name) && !checkState.faulty.includes(name);
 
 function partsOf({ usualMs = Number.POSITIVE_INFINITY }: Job): number {
   const depth = usualMs > SHORT_MS ? 1 : Math.min(PARTS, 1 + Math.ceil(AHEAD_MS / usualMs));
@@ -48,7 +48,7 @@ const usableMachines = ({ machines, now }: Cluster): Machine[] =>
   [...machines.values()].filter(({ peer, restsUntil }) => peer !== undefined && restsUntil <= now);
 
 /** Why a job's next task would not start even if the lab were idle. */
-function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
+export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   const { next, account } = job;
   if (next === undefined) return undefined;
   if (!canAfford({ ...account, reservedMicros: 0 }, next)) return "quota";
@@ -57,14 +57,14 @@ function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   return hasMachine ? undefined : "machine";
 }
 
-export interface Blockage {
+export interface WaitReason {
   readonly obstacle: Obstacle;
   /** A machine that has declined the job, with its reason. */
   readonly detail: string | undefined;
 }
 
 /** Why a job stands still. Undefined while a task of it runs, or only waits for its turn. */
-export function blockageOf(cluster: Cluster, job: Job): Blockage | undefined {
+export function waitReasonOf(cluster: Cluster, job: Job): WaitReason | undefined {
   const obstacle = job.share.units > 0 ? undefined : obstacleOf(cluster, job);
   const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
   return obstacle && { obstacle, detail };

@@ -7,6 +7,8 @@ import {
   KEPT_SECONDS,
   MAX_LISTED_JOBS,
   NAMES_AT_ONCE,
+  SCHEDULER_DISPUTED_PATH,
+  SCHEDULER_FINDINGS_PATH,
   SCHEDULER_INPUTS_PATH,
   SCHEDULER_JOBS_PATH,
   SCHEDULER_TASK_PATH,
@@ -14,7 +16,8 @@ import {
 import { z } from "zod";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, sendJson } from "../gateway/http.ts";
-import { type Answer, INVALID, mayManage, NO_JOB, type Query } from "./answers.ts";
+import { type Answer, INVALID, mayManage, NO_JOB, type Query, UNSAVED } from "./answers.ts";
+import { reportDisputed, takeFinding } from "./check-queries.ts";
 import type { JobRow } from "./table.ts";
 import { listKeptInputs, reportTask } from "./task-queries.ts";
 
@@ -40,6 +43,8 @@ const ROUTES: ReadonlyMap<string, (query: Query) => Answer> = new Map([
   [`POST ${SCHEDULER_JOBS_PATH}`, change],
   [`GET ${SCHEDULER_TASK_PATH}`, reportTask],
   [`GET ${SCHEDULER_INPUTS_PATH}`, listKeptInputs],
+  [`GET ${SCHEDULER_DISPUTED_PATH}`, reportDisputed],
+  [`POST ${SCHEDULER_FINDINGS_PATH}`, takeFinding],
 ]);
 
 export function answerQuery(request: IncomingMessage, response: ServerResponse, query: Query): void {
@@ -89,19 +94,19 @@ function change(query: Query): Answer {
     return { status: 409, code: CODES.rejected, message: "a private job cannot be shared" };
   }
   const isSaved = server.carryOut({ jobs, action });
-  if (!isSaved) return { status: 503, code: CODES.down, message: "the table cannot be saved" };
+  if (!isSaved) return UNSAVED;
   return { body: read().map((row) => summaryOf(row, query)) };
 }
 
 function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
-  const { id, name, user, title, status, tasks, results, failed, micros } = row;
+  const { id, name, user, title, status, tasks, results, failed } = row;
   const holders = (hasEnded(row) ? [] : table.assignedTasks(id)).map(({ state }) => state.machines[0] as string);
   const machines = [...Map.groupBy(holders, (machine) => machine)].map(([machine, { length }]) => ({
     name: machine,
     tasks: length,
   }));
   const isOwn = user === caller?.name;
-  const { obstacle, detail } = server.blockageOf(id) ?? {};
+  const { obstacle, detail } = server.waitReasonOf(id) ?? {};
   return {
     ...{
       name,
@@ -113,7 +118,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       status,
       createdAt: Math.floor(row.createdAt / 1000),
     },
-    ...{ tasks, results, failed, micros, machines, obstacle },
+    ...{ tasks, results, failed, micros: row.micros + row.checkMicros, machines, obstacle },
     // A machine's reason may quote the job's program.
     ...(mayManage(caller, user) && { detail, stored: storedOf(row) }),
   };

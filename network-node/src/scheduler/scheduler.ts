@@ -1,21 +1,22 @@
-import { type ClientMessage, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
+import { type ClientMessage, type Finding, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { cancel, close } from "./cancellation.ts";
+import { noteFinding } from "./checks.ts";
 import { Clients } from "./clients.ts";
 import { Cluster, type Job, type Outgoing, type Peer, type Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
 import { freeJob, freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
-import { type Blockage, balanceCopies, blockageOf, dispatch } from "./placement.ts";
+import { balanceCopies, dispatch, type WaitReason, waitReasonOf } from "./placement.ts";
 import { type JobRow, TaskTable } from "./table.ts";
 
 const share = ({ table }: Cluster, { row }: Job): void => table.share(row.id);
 const ACTIONS = { cancel, close, free: freeJob, share };
 
-/** A request to end jobs early, or to free or share their results, from somebody who may. */
+/** A request to end jobs early, to free or share their results, or to note what their checks have found, from somebody who may. */
 export interface Order {
   /** As the table has them now. */
   readonly jobs: readonly JobRow[];
-  readonly action: keyof typeof ACTIONS;
+  readonly action: keyof typeof ACTIONS | Finding;
 }
 
 /** A message that is valid for its peer's role, the end of a connection, or an order. */
@@ -54,7 +55,7 @@ export class Scheduler {
     this.#database.transaction(() => {
       for (const arrival of arrivals) {
         if ("peer" in arrival) this.#receive(arrival);
-        else for (const row of arrival.jobs) ACTIONS[arrival.action](cluster, cluster.load(row));
+        else this.#carryOut(arrival);
       }
       dispatch(cluster);
       if (now - this.#sweptAt >= SWEEP_MS) this.#sweep();
@@ -68,9 +69,17 @@ export class Scheduler {
     return cluster.outbox.splice(0);
   }
 
-  blockageOf(id: number): Blockage | undefined {
+  waitReasonOf(id: number): WaitReason | undefined {
     const job = this.#cluster.jobs.get(id);
-    return job && blockageOf(this.#cluster, job);
+    return job && waitReasonOf(this.#cluster, job);
+  }
+
+  #carryOut({ jobs, action }: Order): void {
+    const cluster = this.#cluster;
+    for (const job of jobs.map((row) => cluster.load(row))) {
+      if (typeof action === "string") ACTIONS[action](cluster, job);
+      else noteFinding(cluster, job, action);
+    }
   }
 
   #receive(arrival: Exclude<Incoming, Order>): void {

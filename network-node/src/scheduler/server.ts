@@ -5,7 +5,7 @@ import { clientMessageSchema, machineMessageSchema, SCHEDULER_LIMITS } from "@co
 import { type WebSocket, WebSocketServer } from "ws";
 import type { Outgoing, Peer, Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
-import type { Blockage } from "./placement.ts";
+import type { WaitReason } from "./placement.ts";
 import { type Incoming, type Order, Scheduler, SWEEP_MS } from "./scheduler.ts";
 
 export interface SchedulerServerOptions {
@@ -62,8 +62,8 @@ export class SchedulerServer implements Disposable {
     return this.#scheduler !== undefined;
   }
 
-  blockageOf(job: number): Blockage | undefined {
-    return this.#scheduler?.blockageOf(job);
+  waitReasonOf(job: number): WaitReason | undefined {
+    return this.#scheduler?.waitReasonOf(job);
   }
 
   [Symbol.dispose](): void {

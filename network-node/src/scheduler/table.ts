@@ -1,4 +1,4 @@
-import type { JobSettings, JobStatus, Offer, Resources, TaskResult, TaskSettings } from "@conun/sdk/internal/scheduler";
+import type { CheckState, JobSettings, JobStatus, Offer, Resources, TaskResult } from "@conun/sdk/internal/scheduler";
 import { dayOf, type Period } from "../access/periods.ts";
 import type { Database } from "./database.ts";
 import { KeptInputs } from "./kept-inputs.ts";
@@ -17,6 +17,8 @@ export interface JobRow {
   readonly isShared: 0 | 1;
   /** The name of the job whose tasks it repeats. */
   readonly checks: string | null;
+  /** A {@link CheckState} in JSON, as it was when the row was read. */
+  readonly checkState: string;
   /** The most thread-microseconds that it may cost, and whether it was cancelled for that. */
   budget: number | null;
   isOverBudget: 0 | 1;
@@ -29,8 +31,9 @@ export interface JobRow {
   fetchedAt: number;
   /** How many of those outputs have been deleted. */
   freed: number;
-  /** The billed thread-microseconds. */
+  /** The billed thread-microseconds of its tasks, and of their repetitions. */
   micros: number;
+  checkMicros: number;
   /** Of the tree of its results. */
   peaks: Uint8Array;
   /** Of the unfinished tasks' inputs, of the unfetched outputs, and of the fetched outputs and the inputs that are kept. */
@@ -41,13 +44,22 @@ export interface JobRow {
   unwatchedSince: number | null;
 }
 
-export interface TaskRow extends Resources {
+export interface TaskSettings extends Resources {
+  /** The machines that must not run it. */
+  readonly avoid: readonly string[];
+  /** In a job of checks: the position of the checked job's result that this task's result replaces. */
+  readonly replaces: number | null;
+}
+
+export interface StoredResult extends Pick<TaskResult, "code" | "machine" | "micros"> {
+  /** Whether the task has failed or its job is private, in which case the server cannot tell. */
+  readonly mayRetry: boolean;
+}
+
+export interface TaskRow extends TaskSettings {
   readonly id: number;
   readonly job: number;
   readonly index: number;
-  /** As in {@link TaskSettings}. */
-  readonly avoid: readonly string[];
-  readonly replaces: number | null;
   state: TaskState;
 }
 
@@ -69,7 +81,9 @@ type Bytes = { readonly bytes: Uint8Array };
 const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
-  is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared FROM jobs`;
+  is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared, check_state AS checkState,
+  check_micros AS checkMicros FROM jobs`;
+const RESULTS = `SELECT position, "index", code, micros, machine, is_corrected AS isCorrected, bytes FROM results`;
 const IDS_PER_MS = 1_000;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
 
@@ -98,9 +112,12 @@ export class TaskTable {
 
   addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
     const { user, name, title, budget = null, isPrivate = false, isMixed = false, checks = null } = job;
-    const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, created_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?)`;
-    const id = this.#database.run(sql, user, name, title, budget, Number(isPrivate), Number(isMixed), checks, now);
+    const { isUnchecked: isOff = false, comparison = {} } = job;
+    const checkState = JSON.stringify({ isOff, comparison, disputes: [], faulty: [] } satisfies CheckState);
+    const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, check_state, created_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+    const settings = [title, budget, Number(isPrivate), Number(isMixed), checks, checkState];
+    const id = this.#database.run(sql, user, name, ...settings, now);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
     this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
     this.addUsage(user, now, { micros: 0, gpuMicros: 0, jobs: checks === null ? 1 : 0 });
@@ -143,10 +160,10 @@ export class TaskTable {
   saveJob(row: JobRow): void {
     const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
       input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ?,
-      budget = ?, is_over_budget = ? WHERE id = ?`;
+      budget = ?, is_over_budget = ?, check_micros = ? WHERE id = ?`;
     const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros];
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
-    const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget];
+    const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget, row.checkMicros];
     this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.id);
   }
 
@@ -154,12 +171,16 @@ export class TaskTable {
     this.#database.run("UPDATE jobs SET is_shared = 1 WHERE id = ?", job);
   }
 
+  saveCheckState(job: number, state: CheckState): void {
+    this.#database.run("UPDATE jobs SET check_state = ? WHERE id = ?", JSON.stringify(state), job);
+  }
+
   description(job: number): Uint8Array {
     return (this.#database.get("SELECT bytes FROM descriptions WHERE job = ?", job) as Bytes).bytes;
   }
 
   addTask(job: number, index: number, task: TaskSettings, input: Uint8Array): void {
-    const { threads, memoryMib, gpus, seconds, avoid = [], replaces = null } = task;
+    const { threads, memoryMib, gpus, seconds, avoid, replaces } = task;
     const settings = [threads, memoryMib, gpus, seconds, JSON.stringify(avoid), replaces];
     // Ids follow the clock, so that a restored table gives out none that a machine still holds a result for.
     const next = "max(?, coalesce((SELECT max(id) FROM tasks), 0) + 1)";
@@ -207,40 +228,37 @@ export class TaskTable {
     return (this.#database.get("SELECT bytes FROM inputs WHERE task = ?", task) as Bytes).bytes;
   }
 
-  takeInput(task: number): Uint8Array {
-    return (this.#database.get("DELETE FROM inputs WHERE task = ? RETURNING bytes", task) as Bytes).bytes;
+  deleteInput(task: number): void {
+    this.#database.run("DELETE FROM inputs WHERE task = ?", task);
   }
 
-  addResult(job: number, position: number, leaf: ResultLeaf, output: Uint8Array): void {
-    const { index, code, micros, machine, inputHash, outputHash } = leaf;
-    const sql = "INSERT INTO results VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
-    this.#database.run(sql, job, position, index, code, micros, machine, inputHash, outputHash);
+  addResult({ job, id }: TaskRow, position: number, leaf: ResultLeaf & StoredResult, output: Uint8Array): void {
+    const { index, code, micros, machine, inputHash, outputHash, mayRetry } = leaf;
+    const sql = "INSERT INTO results VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0)";
+    this.#database.run(sql, job, position, index, code, micros, machine, inputHash, outputHash, id, Number(mayRetry));
     this.#database.run("INSERT INTO outputs VALUES (?, ?, ?)", job, position, output);
   }
 
-  /** The result keeps its cost, and the hashes that the job's statements cover. */
-  replaceResult(
-    job: number,
-    position: number,
-    { code, machine }: Pick<TaskResult, "code" | "machine">,
-    output: Uint8Array,
-  ): void {
+  /** The result keeps its cost, and the hashes that the job's statements cover. @returns Whether a retry was possible. */
+  replaceResult(job: number, position: number, result: StoredResult, output: Uint8Array): boolean {
     const where = "WHERE job = ? AND position = ?";
-    this.#database.run(`UPDATE results SET code = ?, machine = ? ${where}`, code, machine, job, position);
+    const before = this.#database.get(`SELECT 1 FROM results ${where} AND may_retry`, job, position);
+    const sql = `UPDATE results SET code = ?, machine = ?, may_retry = ?, is_corrected = 1 ${where}`;
+    this.#database.run(sql, result.code, result.machine, Number(result.mayRetry), job, position);
     this.#database.run(`UPDATE outputs SET bytes = ? ${where}`, output, job, position);
+    return before !== undefined;
   }
 
   /** The results from one position up to, but not including, another. */
   results(job: number, from: number, until: number): (TaskResult & Bytes)[] {
-    const sql = `SELECT position, "index", code, micros, machine, bytes FROM results JOIN outputs USING (job, position)
+    const sql = `${RESULTS} JOIN outputs USING (job, position)
       WHERE job = ? AND position >= ? AND position < ? ORDER BY position`;
     return this.#database.all(sql, job, from, until);
   }
 
   /** It searches all of the job's results. The bytes are null if the output has been deleted. */
   resultOf(job: number, index: number): (TaskResult & { readonly bytes: Uint8Array | null }) | undefined {
-    const sql = `SELECT position, "index", code, micros, machine, bytes FROM results LEFT JOIN outputs USING (job, position)
-      WHERE job = ? AND "index" = ?`;
+    const sql = `${RESULTS} LEFT JOIN outputs USING (job, position) WHERE job = ? AND "index" = ?`;
     return this.#database.get(sql, job, index);
   }
 

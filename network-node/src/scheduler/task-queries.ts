@@ -1,5 +1,11 @@
 // The scheduler's HTTP routes that show a job's tasks, for `job explain` and `job retry`. They change nothing.
-import { jobNameSchema, type Resources, type RetryPage, type TaskReport } from "@conun/sdk/internal/scheduler";
+import {
+  isSuspect,
+  jobNameSchema,
+  type Resources,
+  type RetryPage,
+  type TaskReport,
+} from "@conun/sdk/internal/scheduler";
 import { z } from "zod";
 import { CODES } from "../gateway/calls.ts";
 import { type Answer, INVALID, mayManage, NO_JOB, type Query } from "./answers.ts";
@@ -16,15 +22,24 @@ const querySchema = z.strictObject({
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64");
 
-/** Answers with one task. */
-export const reportTask = (query: Query): Answer => aboutJob(query, reportOf);
+/** Answers with one task, unless spot checks have put its result in doubt. */
+export const reportTask = (query: Query): Answer =>
+  aboutJob(query, (table, job, index) => {
+    const report = reportOf(table, job, index);
+    if (report === undefined) return { ...NO_JOB, message: `the job has no task ${index}` };
+    const machine = "result" in report ? report.result.machine : undefined;
+    if (machine === undefined || !isSuspect(JSON.parse(job.checkState), machine)) return { body: report };
+    const message = `a spot check has put the results of ${machine} in doubt; \`conun job get\` decides that`;
+    return { status: 409, code: CODES.rejected, message };
+  });
 
 /** Answers with the kept inputs from an index on. */
-export const listKeptInputs = (query: Query): Answer => aboutJob(query, pageOf);
+export const listKeptInputs = (query: Query): Answer =>
+  aboutJob(query, (table, job, index) => ({ body: pageOf(table, job, index) }));
 
 function aboutJob(
   { place, caller, table }: Query,
-  read: (table: TaskTable, job: JobRow, index: number) => object | undefined,
+  read: (table: TaskTable, job: JobRow, index: number) => Answer,
 ): Answer {
   const { data } = querySchema.safeParse(Object.fromEntries(place.searchParams));
   if (data === undefined) return INVALID;
@@ -32,12 +47,10 @@ function aboutJob(
     return { status: 403, code: CODES.rejected, message: "only its user and the administrator can read a job" };
   }
   const job = table.job(data.user, data.name);
-  if (job === undefined) return NO_JOB;
-  const body = read(table, job, data.index);
-  return body === undefined ? { ...NO_JOB, message: `the job has no task ${data.index}` } : { body };
+  return job === undefined ? NO_JOB : read(table, job, data.index);
 }
 
-function reportOf(table: TaskTable, job: JobRow, index: number): TaskReport | undefined {
+export function reportOf(table: TaskTable, job: JobRow, index: number): TaskReport | undefined {
   const task = table.unfinishedTask(job.id, index);
   if (task !== undefined) return { machines: task.state.machines, resources: resourcesOf(task) };
   const found = table.resultOf(job.id, index);
@@ -53,7 +66,7 @@ function pageOf(table: TaskTable, { id }: JobRow, from: number): RetryPage {
     size += kept.size;
     if (size > PAGE.bytes) break;
     const resources = resourcesOf(table.task(kept.task) as TaskRow);
-    tasks.push({ index: kept.index, resources, input: base64(table.keptInputs.bytes(id, kept)) });
+    tasks.push({ index: kept.index, resources, input: base64(table.input(kept.task)) });
   }
   return { description: base64(table.description(id)), tasks };
 }

@@ -8,6 +8,13 @@ export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";
 export { STATEMENT_PROGRAM } from "../protocol/statement-job.ts";
 export {
+  disputeId,
+  type Finding,
+  findingSchema,
+  isSuspect,
+  SCHEDULER_FINDINGS_PATH,
+} from "../scheduler/check-state.ts";
+export {
   hasEnded,
   type JobStatus,
   type JobSummary,
@@ -25,6 +32,7 @@ export {
 } from "../scheduler/machine-session.ts";
 export {
   billedThreadsOf,
+  type CheckState,
   type ClientMessage,
   clientMessageSchema,
   type JobSettings,
@@ -36,11 +44,11 @@ export {
   type Offer,
   RESOURCES,
   type RefusalCode,
+  type RepeatSettings,
   type Resources,
   SCHEDULER_LIMITS,
   SCHEDULER_PATH,
   type TaskResult,
-  type TaskSettings,
   type ToClient,
   type ToMachine,
   WITHDRAWN,
@@ -51,6 +59,7 @@ export {
   type RetryPage,
   readRetryPage,
   readTaskReport,
+  SCHEDULER_DISPUTED_PATH,
   SCHEDULER_INPUTS_PATH,
   SCHEDULER_TASK_PATH,
   type TaskReport,

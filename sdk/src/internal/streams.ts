@@ -1,15 +1,16 @@
 // Like index.ts. It is separate because it loads all that posts and follows jobs.
 
 export { fitProgram } from "../node/files/stage.ts";
-export { honours, isSchedulable, schedulerOf } from "../node/scheduler/eligibility.ts";
+export { asksForChecks, type Checking, type CheckTally, NO_CHECKS } from "../node/scheduler/check-options.ts";
+export { SAMPLE } from "../node/scheduler/check-sample.ts";
+export { honours, isSchedulable, needsOwnChecks, schedulerOf } from "../node/scheduler/eligibility.ts";
+export { requireFittingMachine } from "../node/scheduler/fitting-machine.ts";
 export { JobCodec, type ScheduledResult } from "../node/scheduler/job-codec.ts";
 export { JobHandle } from "../node/scheduler/job-handle.ts";
 export { KeptTasks } from "../node/scheduler/kept-tasks.ts";
 export { runTrial } from "../node/scheduler/local-trial.ts";
 export { type AddedTask, MixedJob } from "../node/scheduler/mixed-job.ts";
-export { requireFittingMachine } from "../node/scheduler/fitting-machine.ts";
 export { newJobId, ScheduledJob } from "../node/scheduler/scheduled-job.ts";
-export { type CheckTally, NO_CHECKS, SAMPLE } from "../node/scheduler/spot-checks.ts";
 export { type TaskTerms, termsOf } from "../node/scheduler/task-terms.ts";
 export { watchScheduledJob } from "../node/scheduler/watch-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";

@@ -33,7 +33,7 @@ export interface JobSummary {
   readonly tasks: number;
   readonly results: number;
   readonly failed: number;
-  /** The billed thread-microseconds. */
+  /** The billed thread-microseconds, also those of its spot checks. */
   readonly micros: number;
   /** The machines that hold its tasks. */
   readonly machines: readonly { readonly name: string; readonly tasks: number }[];

@@ -1,14 +1,16 @@
 import { failure } from "../errors/failure.ts";
 import {
+  type CheckNotice,
   type ClientMessage,
   clientMessageSchema,
   type JobSettings,
   type Obstacle,
   type RefusalCode,
+  type RepeatSettings,
+  type Resources,
   SCHEDULER_LIMITS,
   type Send,
   type TaskResult,
-  type TaskSettings,
   type ToClient,
 } from "./messages.ts";
 
@@ -35,6 +37,7 @@ export type JobSessionOptions = (OwnJob | WatchedJob) & {
   onBlocked(obstacle: Obstacle | null, detail: string | undefined, index: number | undefined): void;
   /** Is called when the server has stored further tasks, or knows that no more come. */
   onAccepted?(isSealed: boolean): void;
+  onChecks?(notice: CheckNotice): void;
   /** Is called once, after the last result. */
   onEnd(outcome: JobOutcome): void;
 };
@@ -86,11 +89,9 @@ export class JobSession {
     const options = this.#options;
     const common = { job: options.name, fetched: this.#fetched };
     if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
-    const { title = "", budget, isPrivate, isMixed, checks, description } = options;
-    return [
-      { type: "open", title, budget, isPrivate, isMixed, checks, accepted: this.#accepted, ...common },
-      description,
-    ];
+    const { title = "", budget, isPrivate, isMixed, checks, isUnchecked, comparison, description } = options;
+    const settings = { title, budget, isPrivate, isMixed, checks, isUnchecked, comparison };
+    return [{ type: "open", ...settings, accepted: this.#accepted, ...common }, description];
   }
 
   connect(send: Send<ClientMessage>): void {
@@ -107,12 +108,21 @@ export class JobSession {
   }
 
   /** @returns The task's index. */
-  submit(input: Uint8Array, settings: TaskSettings): number {
+  submit(input: Uint8Array, resources: Resources): number {
+    return this.#add({ type: "submit", ...resources }, input);
+  }
+
+  /** In a job of checks. @returns The task's index. */
+  repeat(settings: RepeatSettings): number {
+    return this.#add({ type: "repeat", ...settings }, new Uint8Array(0));
+  }
+
+  #add(task: ({ type: "submit" } & Resources) | ({ type: "repeat" } & RepeatSettings), input: Uint8Array): number {
     const index = this.#submitted;
     if (this.#ending !== undefined || (this.#isOver && index >= this.#accepted)) {
       throw failure("ARGUMENT_INVALID", "The job takes no more tasks.");
     }
-    const message = { type: "submit", job: this.#options.name, index, ...settings } as const;
+    const message = { ...task, job: this.#options.name, index };
     requireValid(message, "A task's input", input);
     this.#submitted++;
     if (index >= this.#accepted) {
@@ -148,6 +158,9 @@ export class JobSession {
         break;
       case "result":
         this.#take(message, payload);
+        break;
+      case "checks":
+        this.#options.onChecks?.(message);
         break;
       case "blocked":
         this.#options.onBlocked(message.obstacle, message.detail, message.index);

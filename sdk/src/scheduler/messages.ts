@@ -13,10 +13,12 @@ export const SCHEDULER_LIMITS = {
   threads: 1024,
   memoryMib: 2 ** 30,
   gpus: 64,
-  avoidedMachines: 64,
+  /** Of a job: its undecided differences and faulty machines together. */
+  findings: 256,
   taskSeconds: 30 * 86_400,
   reasonLength: 500,
   titleLength: 200,
+  patternsLength: 500,
   /** A silent peer is pinged after half of this time, and disconnected after all of it. */
   silenceMs: 10_000,
 } as const;
@@ -42,11 +44,28 @@ const resourcesSchema = offerSchema.extend({
   threads: offerSchema.shape.threads.min(1),
   seconds: z.int().min(1).max(SCHEDULER_LIMITS.taskSeconds),
 });
-const taskSchema = resourcesSchema.extend({
-  /** The machines that must not run it. */
-  avoid: z.array(z.string().max(SCHEDULER_LIMITS.titleLength)).max(SCHEDULER_LIMITS.avoidedMachines).optional(),
-  /** In a job of checks: the position of the checked job's result that this task's result replaces. */
-  replaces: count.optional(),
+export const machineNameSchema = z.string().max(SCHEDULER_LIMITS.titleLength);
+const repeatSchema = z.object({
+  /** That of the task's result in the checked job. */
+  position: count,
+  /** The machines that must not run it, besides the faulty ones. */
+  avoid: z.array(machineNameSchema).max(2),
+  /** Whether the new result takes the place of the old one. */
+  replaces: z.boolean(),
+});
+export const comparisonSchema = z.object({
+  tolerance: z.number().optional(),
+  compareIgnore: z.string().max(SCHEDULER_LIMITS.patternsLength).optional(),
+  /** Set if the server cannot store the comparison, so that each reader must name it. */
+  isCustom: z.boolean().optional(),
+});
+export const disputeSchema = z.object({
+  /** The task whose two runs differ. */
+  index: count,
+  /** Those of the first run and of the second. */
+  machines: z.tuple([machineNameSchema, machineNameSchema]),
+  /** The second run, as a task of a job of checks. */
+  repeat: z.object({ job, index: count }),
 });
 const settingsSchema = z.object({
   /** What lists call the job. */
@@ -57,8 +76,11 @@ const settingsSchema = z.object({
   isPrivate: z.boolean().optional(),
   /** Whether its tasks differ in their resources. */
   isMixed: z.boolean().optional(),
-  /** Set if it repeats tasks of this job of the same user. Lists leave it out. */
+  /** Set if it repeats tasks of this job of the same user, whose description and budget it uses. Lists leave it out. */
   checks: job.optional(),
+  /** Whether readers check it only on request. */
+  isUnchecked: z.boolean().optional(),
+  comparison: comparisonSchema.optional(),
 });
 
 /** What the scheduler's tasks may use of a machine. */
@@ -67,7 +89,9 @@ export const NO_OFFER: Offer = { threads: 0, memoryMib: 0, gpus: 0 };
 export const RESOURCES = Object.keys(NO_OFFER) as readonly (keyof Offer)[];
 /** What a task needs, and its time limit. */
 export type Resources = z.infer<typeof resourcesSchema>;
-export type TaskSettings = z.infer<typeof taskSchema>;
+export type RepeatSettings = z.infer<typeof repeatSchema>;
+export type StoredComparison = z.infer<typeof comparisonSchema>;
+export type Dispute = z.infer<typeof disputeSchema>;
 export type JobSettings = z.infer<typeof settingsSchema>;
 
 /** The threads that a task counts as, for quotas, budgets and fair shares. */
@@ -79,7 +103,9 @@ export const clientMessageSchema = z.discriminatedUnion("type", [
   /** Attaches to a user's job for its results alone. */
   z.object({ type: z.literal("watch"), job, user: z.string(), fetched: count }),
   /** The payload is the task's input. */
-  z.object({ type: z.literal("submit"), job, index: count, ...taskSchema.shape }),
+  z.object({ type: z.literal("submit"), job, index: count, ...resourcesSchema.shape }),
+  /** Adds a task to a job of checks. It is withdrawn if no machine can run it, or if its input is no longer kept. */
+  z.object({ type: z.literal("repeat"), job, index: count, ...repeatSchema.shape }),
   /** The job has this many tasks, and gets no more. */
   z.object({ type: z.literal("end"), job, tasks: count }),
   /** The task gets the result `WITHDRAWN`, unless it has one. */
@@ -128,6 +154,29 @@ export interface TaskResult {
   /** The thread-microseconds that are billed. */
   readonly micros: number;
   readonly machine: string;
+  /** Whether it has replaced the result of a faulty machine. */
+  readonly isCorrected: 0 | 1;
+}
+
+export interface CheckState {
+  /** Whether readers check the job only on request. */
+  readonly isOff: boolean;
+  /** That of the job, or the one that has found its last difference. */
+  readonly comparison: StoredComparison;
+  /** The differences that are not decided yet. */
+  readonly disputes: readonly Dispute[];
+  /** The machines whose results must be replaced. They get no further task of the job. */
+  readonly faulty: readonly string[];
+}
+
+/** What a reader needs in order to check a job. */
+export interface CheckNotice extends CheckState {
+  /** Whether the reader is the job's user, who alone can have its tasks repeated. */
+  readonly isOwn: boolean;
+  /** Milliseconds since 1970. */
+  readonly createdAt: number;
+  /** The default sample begins at this position. It leaves out fetched results, and a job that has ended. */
+  readonly sampleFrom: number;
 }
 
 export type ToClient = { readonly job: string } & (
@@ -137,6 +186,8 @@ export type ToClient = { readonly job: string } & (
       /** Whether the job takes no more tasks. */
       readonly isSealed: boolean;
     }
+  /** Comes before the first result on each connection, and after each finding. */
+  | ({ readonly type: "checks" } & CheckNotice)
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
   /** `index` is that of the job's next task. `detail` names a machine that has declined the job, with its reason. */

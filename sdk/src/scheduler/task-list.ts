@@ -4,6 +4,7 @@ import type { JobSummary } from "./job-list.ts";
 import type { Resources, TaskResult } from "./messages.ts";
 
 export const SCHEDULER_TASK_PATH = "/scheduler/task";
+export const SCHEDULER_DISPUTED_PATH = "/scheduler/disputed";
 export const SCHEDULER_INPUTS_PATH = "/scheduler/inputs";
 
 export type TaskReport =
@@ -28,6 +29,16 @@ export function readTaskReport(
   signal: AbortSignal,
 ): Promise<TaskReport> {
   return askScheduler(validator, { path: SCHEDULER_TASK_PATH }, { user, name, index }, signal);
+}
+
+/** A task of the caller's job, also if its machine is suspect, which {@link readTaskReport} refuses. */
+export function readDisputedTask(
+  validator: string,
+  name: string,
+  index: number,
+  signal: AbortSignal,
+): Promise<TaskReport> {
+  return askScheduler(validator, { path: SCHEDULER_DISPUTED_PATH }, { name, index }, signal);
 }
 
 /** The page that begins at an index. Throws as {@link askScheduler}. */

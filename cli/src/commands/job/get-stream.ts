@@ -52,7 +52,8 @@ export async function streamScheduled(
     micros += result.micros;
     return tellResult(context, result, ours ? options.saveFiles : undefined);
   };
-  const cause = await awaitEnd(context, watched(job), options, { onResult });
+  const source = watched(job, options);
+  const cause = await awaitEnd(context, source, options, { onResult });
   if (cause !== undefined) throw cause;
-  await tellEnd(context, micros, true);
+  await tellEnd(context, micros, true, source.checks?.());
 }

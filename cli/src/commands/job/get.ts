@@ -51,15 +51,12 @@ export async function getCommand(context: Context, id: string, options: GetOptio
 }
 
 async function getScheduled(context: Context, conun: Conun, job: FoundJob, options: GetOptions): Promise<void> {
-  if (isChecking(options)) throw cliError("USAGE", "The results of this job cannot be checked afterwards.");
   if (options.stream === true) return await streamScheduled(context, job, options);
   requireAllTasks(job);
   const out = await prepareFolder(context, job.id, options);
   const earlier = await refreshReused(context, conun, out, { ...options, settle: false }, job.id);
-  await collectScheduled(context, watched(job), out, { ...options, revealed: false, earlier });
+  await collectScheduled(context, watched(job, options), out, { ...options, revealed: false, earlier });
 }
-
-const isChecking = ({ check = 0, confidence }: GetOptions): boolean => check > 0 || confidence !== undefined;
 
 /** @returns The folder that takes the job's results. */
 async function prepareFolder({ signal }: Context, jobId: string, options: GetOptions): Promise<string> {

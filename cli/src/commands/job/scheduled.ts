@@ -3,12 +3,13 @@
 import { addAbortListener } from "node:events";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
-import { type CheckTally, NO_CHECKS, ScheduledJob } from "@conun/sdk/internal/streams";
+import { type CheckTally, NO_CHECKS, newJobId, ScheduledJob } from "@conun/sdk/internal/streams";
 import type { Context } from "../../globals.ts";
 import type { AppendOptions } from "./append.ts";
 import { readRequests, tellFailure } from "./append-requests.ts";
 import { Bundler, type Deliver } from "./bundles/bundler.ts";
 import { type BundleOptions, callsToBundle } from "./bundles/eligibility.ts";
+import { comparerOf, rememberComparison } from "./containers/compare.ts";
 import type { MapInputs } from "./inputs/inputs.ts";
 import type { Lab } from "./last-lab.ts";
 import { estimateOptions } from "./options.ts";
@@ -35,17 +36,22 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
   const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
   const { allowSecret, append, saveFiles } = options;
-  const appends = append !== undefined || undefined;
+  // With `--check`, no result comes before the job's end, so neither further tasks nor bundles could wait for one.
+  const appends = (append !== undefined && !options.check) || undefined;
   const sharesProcess = options.ownProcess === true && !program.traits.isDeterministic;
-  const calls = sharesProcess ? await callsToBundle(inputs, program.name, options) : undefined;
+  const calls = sharesProcess && !options.check ? await callsToBundle(inputs, program.name, options) : undefined;
   const announced = Promise.withResolvers<void>();
   const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
   const chosen = { name: defaultJobName(program, {}), ...scheduledOptions({ options }), measured, allowSecret };
   // The calls of an executor share their process, so a second run may rightly give another result.
   const isChecked = options.check !== 0 && !sharesProcess;
+  const id = newJobId();
+  await rememberComparison(id, options);
+  const compare = options.compare === undefined ? undefined : await comparerOf(options.compare, given.signal);
   const job: ScheduledJob = new ScheduledJob({
-    ...{ validator, program, client: conun.client, isDetachable: !appends, isChecked },
-    options: { ...chosen, onWarning: warnOnce(context), signal: given.signal },
+    ...{ id, validator, program, client: conun.client, isDetachable: !appends, isChecked },
+    options: { ...chosen, compare, onWarning: warnOnce(context), signal: given.signal },
+    check: { share: options.check, wait: true },
     // The reader needs the job's id before the first result.
     onResult: (result) => announced.promise.then(() => bundler?.receive(result) ?? deliver(result)),
   });

@@ -1,18 +1,23 @@
+import { randomBytes } from "node:crypto";
+import { toHex } from "@conun/vm";
 import { JobSession } from "../../scheduler/job-session.ts";
-import { type JobSettings, type TaskResult, type TaskSettings, WITHDRAWN } from "../../scheduler/messages.ts";
-import { givingUp } from "./job-troubles.ts";
+import { type Dispute, type RepeatSettings, type TaskResult, WITHDRAWN } from "../../scheduler/messages.ts";
+import { failOnLostLink } from "./job-errors.ts";
 import { SchedulerLink } from "./link.ts";
 
-export interface CheckJobParts extends Omit<JobSettings, "title"> {
-  readonly validator: string;
-  readonly name: string;
-  readonly description: Uint8Array;
+export interface FinishedTask {
+  /** As its user knows it. */
+  readonly number: number;
+  readonly received: TaskResult;
 }
 
-export interface Rerun {
-  readonly received: TaskResult;
+/** One run of a task. It stays encoded, because a decoded output may be much larger. */
+export interface Run extends FinishedTask {
   readonly encoded: Uint8Array;
 }
+
+/** It has the index, position and cost of the first run. */
+export type Repetition = Run & Pick<Dispute, "repeat">;
 
 /** How long a job of checks waits for the server to confirm its end. */
 const ENDING_MS = 2_000;
@@ -21,45 +26,58 @@ const ENDING_MS = 2_000;
 export class CheckJob implements AsyncDisposable {
   /** The thread-microseconds that it has cost. */
   micros = 0;
+  readonly #name = toHex(randomBytes(32));
+  readonly #validator: string;
   readonly #session: JobSession;
-  readonly #link: SchedulerLink;
-  readonly #waiting = new Map<number, (rerun: Rerun | undefined) => void>();
+  readonly #waiting = new Map<number, (run: Omit<Run, "number"> | undefined) => void>();
   readonly #ended = Promise.withResolvers<void>();
+  /** The first repetition opens it. */
+  #link: SchedulerLink | undefined;
   #isOver = false;
 
-  constructor({ validator, ...job }: CheckJobParts) {
-    const end = (): void => {
-      this.#dropWaiting();
-      this.#ended.resolve();
-    };
+  /** @param checks The name of the checked job. */
+  constructor(validator: string, checks: string) {
+    this.#validator = validator;
     this.#session = new JobSession({
-      ...job,
+      name: this.#name,
+      checks,
+      description: new Uint8Array(0),
       onResult: (received, encoded) => {
         this.micros += received.micros;
         this.#waiting.get(received.index)?.(received.code === WITHDRAWN ? undefined : { received, encoded });
         this.#waiting.delete(received.index);
       },
-      onBlocked: (obstacle, _, index) => obstacle !== null && index !== undefined && this.#session.withdraw(index),
-      onEnd: end,
+      onBlocked: () => undefined,
+      onEnd: this.#end,
     });
-    this.#link = new SchedulerLink(validator, this.#session, givingUp(end));
   }
 
   /** @returns Undefined if no machine takes the task now, if the quota or the budget is used up, or if this job ends first. */
-  async run(input: Uint8Array, settings: TaskSettings): Promise<Rerun | undefined> {
+  async repeat(task: FinishedTask, settings: Omit<RepeatSettings, "position">): Promise<Repetition | undefined> {
     if (this.#isOver) return undefined;
-    const index = this.#session.submit(input, settings);
-    return new Promise((resolve) => this.#waiting.set(index, resolve));
+    this.#link ??= new SchedulerLink(this.#validator, this.#session, failOnLostLink(this.#end));
+    const index = this.#session.repeat({ ...settings, position: task.received.position });
+    const run = await new Promise<Omit<Run, "number"> | undefined>((resolve) => this.#waiting.set(index, resolve));
+    if (run === undefined) return undefined;
+    const { code, machine } = run.received;
+    const received = { ...task.received, code, machine, isCorrected: settings.replaces ? 1 : 0 } as const;
+    return { number: task.number, received, encoded: run.encoded, repeat: { job: this.#name, index } };
   }
 
   /** Stops the tasks that have not ended. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#dropWaiting();
+    if (this.#link === undefined) return;
     this.#session.cancel();
     using _ = setTimeout(this.#ended.resolve, ENDING_MS);
     await this.#ended.promise;
     await this.#link[Symbol.asyncDispose]();
   }
+
+  readonly #end = (): void => {
+    this.#dropWaiting();
+    this.#ended.resolve();
+  };
 
   #dropWaiting(): void {
     this.#isOver = true;

@@ -22,6 +22,13 @@ export interface ScheduledResult extends StreamResult {
   readonly micros: number;
 }
 
+interface DecodedResult {
+  readonly result: ScheduledResult;
+  readonly warnings?: LogWarnings | undefined;
+  /** Set for WebAssembly, whose runs must be identical. */
+  readonly isDeterministic?: true;
+}
+
 interface JobCodecParts {
   readonly client: Client;
   readonly validator: string;
@@ -90,14 +97,22 @@ export class JobCodec {
    */
   async decodeResult(
     number: number,
-    { index, machine, micros }: Pick<TaskResult, "index" | "machine" | "micros">,
+    { index, machine, micros, isCorrected }: TaskResult,
     encoded: Uint8Array,
-  ): Promise<{ readonly result: ScheduledResult; readonly warnings?: LogWarnings | undefined }> {
+  ): Promise<DecodedResult> {
     const { validator, signal } = this.#parts;
     const resultWith = ({ kind, code, steps }: Ending, output: Uint8Array): ScheduledResult => {
       const ending = { kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps: BigInt(steps) };
       const text = (): string => new TextDecoder().decode(output);
-      return { index: number, ...ending, output, text, check: "unchecked", machine, micros };
+      return {
+        index: number,
+        ...ending,
+        output,
+        text,
+        check: isCorrected ? "corrected" : "unchecked",
+        machine,
+        micros,
+      };
     };
     try {
       const { head, bytes, task = index } = await (await this.#open()).decode("result", encoded, signal);
@@ -110,6 +125,7 @@ export class JobCodec {
       const end = bytes.length - logBytes;
       return {
         result: { ...resultWith(head, bytes.subarray(0, end)), ...(logBytes > 0 && { log: bytes.subarray(end) }) },
+        isDeterministic: true,
       };
     } catch (error) {
       if (!isLost(error)) throw error;

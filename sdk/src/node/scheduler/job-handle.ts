@@ -21,7 +21,7 @@ import type { JobReceipt } from "../../requester/settle/receipt.ts";
 import type { TaskResult } from "../../requester/track/outputs.ts";
 import type { Progress } from "../../requester/track/progress.ts";
 import { StallTimeouts } from "../../requester/track/waiting.ts";
-import type { CheckOptions } from "../../requester/verify/options.ts";
+import type { PoolVerdict } from "../../requester/verify/options.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { type JobSummary, listScheduledJobs, stopScheduledJob } from "../../scheduler/job-list.ts";
@@ -29,12 +29,12 @@ import { describeObstacle } from "../../scheduler/obstacles.ts";
 import { readScheduledLogs } from "../../scheduler/read-logs.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
+import { type CheckTally, withComparison } from "./check-options.ts";
 import type { ScheduledResult } from "./job-codec.ts";
 import { progressOf, receiptOf, specOf, taskResultOf } from "./market-terms.ts";
 import { readResults } from "./read-results.ts";
 import { replayTask } from "./replay-task.ts";
 import type { ResultFeed } from "./result-feed.ts";
-import { type CheckTally, NO_CHECKS } from "./spot-checks.ts";
 import type { Work } from "./task-terms.ts";
 
 /** A connection's way to its lab's scheduler. */
@@ -48,20 +48,12 @@ export interface SchedulerAccess {
 /** What only the process that has submitted a job has. */
 export interface Submitted extends Work {
   readonly feed?: ResultFeed | undefined;
-  /** What the spot checks of that connection have found so far. */
-  readonly checks?: () => CheckTally;
   /** Only those of an array are kept. */
   readonly inputs?: readonly TaskInput[] | undefined;
 }
 
 /** The pause between two looks at a job grows from the first time to the last. */
 const POLL_MS = { first: 10, last: 1_000, growth: 1.3 } as const;
-
-const CHECK_IGNORED = "The lab's scheduler runs this job, which has only the usual spot checks. `check` is ignored.";
-
-/** Whether a reader wants more than the checks that a trusted lab has by default. */
-export const asksForChecks = (check: Pick<CheckOptions, "share" | "confidence"> | false = false): boolean =>
-  check !== false && Boolean(check.share || check.confidence);
 
 /** A scheduler's job as a `Job`. */
 export class JobHandle extends OffMarketJob {
@@ -152,6 +144,12 @@ export class JobHandle extends OffMarketJob {
     const over = new AbortController();
     const waiting = { signal: eitherSignal(over, given), timeouts: policy.timeouts, onAnswer };
     const machines = new Set<string>();
+    const verdicts: PoolVerdict[] = [];
+    const checks = { bought: 0, corrected: 0 };
+    const onTally = ({ checked, corrected }: CheckTally): void => {
+      checks.bought += checked;
+      checks.corrected += corrected;
+    };
     let queued: string | undefined;
     const tell = (job: JobSummary): void => {
       const reason = job.obstacle && describeObstacle(job.obstacle, job.detail);
@@ -161,10 +159,11 @@ export class JobHandle extends OffMarketJob {
     };
     const following = this.#followBeside(over, waiting, tell);
     try {
-      if (asksForChecks(policy.check)) this.#warn(CHECK_IGNORED);
-      const reading = { signal: waiting.signal, stream: policy.stream === true || policy.outputs === false };
+      const check = { ...policy.check, onVerdict: (verdict: PoolVerdict) => void verdicts.push(verdict) };
+      const stream = policy.stream === true || policy.outputs === false;
+      const reading = { signal: waiting.signal, stream, check, final: false };
       // The events and the summary say what the warnings would.
-      for await (const result of this.#results(reading, () => undefined)) {
+      for await (const result of this.#results(reading, () => undefined, onTally)) {
         machines.add(result.machine);
         await emit({ type: "result", result });
       }
@@ -177,15 +176,14 @@ export class JobHandle extends OffMarketJob {
     if (job.results === job.tasks) await emit({ type: "complete" });
     const bill = this.#billOf(job);
     const settles = policy.until !== "revealed" && policy.settle !== false && job.isOwn;
-    const { checked: bought, corrected } = this.#checks;
-    const counts = { results: job.results, recomputed: 0, corrected, bought, unchecked: 0 };
+    const counts = { results: job.results, recomputed: 0, ...checks, unchecked: 0 };
     return {
       checks: { ...counts, trouble: undefined, isComplete: job.results === job.tasks },
       settled: settles ? bill : undefined,
       offMarket: { cost: bill.spent, machines },
       repostDepths: new Map(),
       wrong: [],
-      verdicts: [],
+      verdicts,
       states: [],
       children: { checks: [], trials: [] },
     };
@@ -209,12 +207,8 @@ export class JobHandle extends OffMarketJob {
     this.#warned.add(text);
   };
 
-  get #checks(): CheckTally {
-    return this.#work?.checks?.() ?? NO_CHECKS;
-  }
-
   #billOf(job: JobSummary): Settled {
-    const spent = weiOfThreadMicros(job.micros + this.#checks.micros);
+    const spent = weiOfThreadMicros(job.micros);
     return { spent, refunded: 0n, receipt: receiptOf(this.client, this.spec, job) };
   }
 
@@ -269,13 +263,19 @@ export class JobHandle extends OffMarketJob {
     }
   }
 
-  async *#results(options: ResultsOptions, onWarning: (text: string) => void): ReturnType<JobHandle["results"]> {
+  async *#results(
+    options: ResultsOptions,
+    onWarning: (text: string) => void,
+    onTally?: (tally: CheckTally) => void,
+  ): ReturnType<JobHandle["results"]> {
     const over = new AbortController();
     const signal = this.#orClosed(eitherSignal(over, options.signal));
     const following = (options.timeouts ?? options.onAnswer) && this.#followBeside(over, { ...options, signal });
-    const reading = { ...this.#access, signal, onWarning, feed: this.#work?.feed };
+    const asked = options.check === false ? { share: 0 } : options.check;
+    const wait = options.final !== false || asked?.wait;
+    const check = withComparison({ ...asked, wait, onTally }, this.#work?.options);
+    const reading = { ...this.#access, signal, onWarning, check, feed: this.#work?.feed };
     try {
-      if (asksForChecks(options.check)) onWarning(CHECK_IGNORED);
       for await (const arrived of readResults(this.attempts, reading)) {
         const result = taskResultOf(arrived);
         yield options.stream === true || options.outputs === false ? result : await loadOutput(result, signal);

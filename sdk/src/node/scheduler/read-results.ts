@@ -1,13 +1,15 @@
 import { hasCode } from "../../errors/has-code.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import type { JobSummary } from "../../scheduler/job-list.ts";
+import type { Checking } from "./check-options.ts";
 import type { ScheduledResult } from "./job-codec.ts";
 import { ResultFeed } from "./result-feed.ts";
 import type { ResultReceiverParts } from "./result-receiver.ts";
 import { watchScheduledJob } from "./watch-job.ts";
 
-interface Reading extends Omit<ResultReceiverParts, "onResult" | "options">, Pick<MapOptions, "onWarning"> {
+interface Reading extends Omit<ResultReceiverParts, "check" | "onResult" | "options">, Pick<MapOptions, "onWarning"> {
   readonly signal: AbortSignal;
+  readonly check?: Checking;
   /** The connection that has submitted the last attempt. */
   readonly feed?: ResultFeed | undefined;
   /** Whether the last attempt gets a successor too. */
@@ -20,10 +22,10 @@ interface Reading extends Omit<ResultReceiverParts, "onResult" | "options">, Pic
  * @param attempts The job, and those that continue it after a cancellation. Each has the tasks that lack a result so far.
  */
 export async function* readResults(attempts: readonly JobSummary[], reading: Reading): AsyncGenerator<ScheduledResult> {
-  const { signal, onWarning, feed, isContinued = false } = reading;
+  const { signal, onWarning, check, feed, isContinued = false } = reading;
   const watch = (job: JobSummary): ResultFeed =>
-    new ResultFeed((onResult, left) =>
-      watchScheduledJob(job, { ...reading, options: { signal: left, onWarning }, onResult }),
+    new ResultFeed((reader, left) =>
+      watchScheduledJob(job, { ...reading, ...reader, options: { signal: left, onWarning } }),
     );
   const done = new Set<number>();
   for (const job of attempts) {
@@ -31,7 +33,7 @@ export async function* readResults(attempts: readonly JobSummary[], reading: Rea
     const tasks: number[] = [];
     for (let index = 0; done.size > 0 && tasks.length < job.tasks; index++) if (!done.has(index)) tasks.push(index);
     try {
-      for await (const result of (isLast && feed?.isUnread ? feed : watch(job)).read(signal)) {
+      for await (const result of (isLast && feed?.isUnread ? feed : watch(job)).read(signal, check)) {
         const index = tasks[result.index] ?? result.index;
         if (!isLast) done.add(index);
         yield { ...result, index };

@@ -1,13 +1,16 @@
 import { addAbortListener } from "node:events";
 import { abortable } from "../../abort.ts";
+import type { Checking } from "./check-options.ts";
 import type { ScheduledResult } from "./job-codec.ts";
+import type { ResultReceiverParts } from "./result-receiver.ts";
 
-/** Hands out results until the job ends or the signal aborts. */
-type Source = (onResult: (result: ScheduledResult) => Promise<void>, signal: AbortSignal) => Promise<void>;
+/** Hands out results until the job ends or the signal aborts. The reader's checks are known once it begins. */
+type Source = (reader: Pick<ResultReceiverParts, "check" | "onResult">, signal: AbortSignal) => Promise<void>;
 
 /** Turns the results that a connection pushes into those that one reader pulls. Only what the reader takes counts as fetched. */
 export class ResultFeed {
   readonly #left = new AbortController();
+  readonly #check = Promise.withResolvers<Checking>();
   readonly #readable: ReadableStream<ScheduledResult>;
   readonly #ended: Promise<unknown>;
   #isRead = false;
@@ -16,7 +19,8 @@ export class ResultFeed {
     const { readable, writable } = new TransformStream<ScheduledResult, ScheduledResult>();
     const writer = writable.getWriter();
     const { signal } = this.#left;
-    const following = source((result) => abortable(writer.write(result), signal), signal);
+    const onResult = (result: ScheduledResult): Promise<void> => abortable(writer.write(result), signal);
+    const following = source({ onResult, check: this.#check.promise }, signal);
     following.then(writer.close.bind(writer), writer.abort.bind(writer)).catch(() => undefined);
     this.#readable = readable;
     this.#ended = following.catch(() => undefined);
@@ -28,8 +32,9 @@ export class ResultFeed {
   }
 
   /** Throws what has ended the connection, after the results before it. */
-  async *read(signal: AbortSignal): AsyncGenerator<ScheduledResult> {
+  async *read(signal: AbortSignal, check: Checking = {}): AsyncGenerator<ScheduledResult> {
     this.#isRead = true;
+    this.#check.resolve(check);
     using _ = addAbortListener(signal, () => this.leave(signal.reason));
     try {
       for await (const result of this.#readable) {

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
-import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../../requester/options.ts";
@@ -10,30 +9,21 @@ import { searchedInputs } from "../../requester/plan/input-secrets.ts";
 import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
-import { warn } from "../../requester/request/accept.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
-import { freeScheduledJobs, listScheduledJobs } from "../../scheduler/job-list.ts";
 import { JobSession } from "../../scheduler/job-session.ts";
-import {
-  billedThreadsOf,
-  type Obstacle,
-  type Resources,
-  SCHEDULER_LIMITS,
-  type TaskResult,
-} from "../../scheduler/messages.ts";
-import { describeObstacle, MAX_DETAIL } from "../../scheduler/obstacles.ts";
+import { type Obstacle, type Resources, SCHEDULER_LIMITS, type TaskResult } from "../../scheduler/messages.ts";
+import { MAX_DETAIL } from "../../scheduler/obstacles.ts";
 import { keptUntil } from "../../scheduler/payloads.ts";
 import { shortLine } from "../../short-text.ts";
 import { deriveSeed, type JobSeed } from "../../storage/publish/seeds.ts";
-import { CheckJob, type CheckJobParts } from "./check-job.ts";
+import { type CheckTally, storedComparison, withComparison } from "./check-options.ts";
 import { FirstFailures } from "./first-failures.ts";
-import { requireFittingMachine } from "./fitting-machine.ts";
-import { JobCodec, type ScheduledResult } from "./job-codec.ts";
-import { failureOf, givingUp } from "./job-troubles.ts";
+import { JobCodec } from "./job-codec.ts";
+import { failOnLostLink, failureOf } from "./job-errors.ts";
+import { explainObstacle } from "./job-obstacles.ts";
 import { type UploadedFiles, withUploadedFiles } from "./job-uploads.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
-import { type CheckTally, NO_CHECKS, SpotChecks } from "./spot-checks.ts";
 import { budgetOf, termsOf, type Work } from "./task-terms.ts";
 
 export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "continues"> {
@@ -44,7 +34,7 @@ export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "cont
   readonly id?: JobId;
   /** Whether the job goes on without this client, once the server has all its tasks. */
   readonly isDetachable?: boolean;
-  /** Whether it gets spot checks, as it does by default. */
+  /** Whether its readers make spot checks without being asked, as they do by default. */
   readonly isChecked?: boolean;
   /** Whether it gets tasks with programs and limits of their own. */
   readonly isMixed?: boolean;
@@ -64,8 +54,6 @@ export interface OwnTask extends Work {
 const MAX_UNACCEPTED = 1_024;
 /** How long a cancelled job waits for the server's confirmation. */
 const CANCELLING_MS = 5_000;
-/** Spot checks may use this part of a budget. */
-const CHECKS_SHARE = 0.05;
 
 export const newJobId = (): JobId => toHex(randomBytes(32)) as JobId;
 
@@ -78,7 +66,6 @@ export class ScheduledJob {
   isDetached = false;
   readonly #parts: ScheduledJobParts;
   readonly #codec: JobCodec;
-  readonly #checks: SpotChecks | undefined;
   readonly #receiver: ResultReceiver;
   readonly #resources: Resources;
   readonly #seed: JobSeed;
@@ -91,7 +78,8 @@ export class ScheduledJob {
   readonly #withdrawn = new Set<number>();
   readonly #own = new Map<number, OwnTask>();
   #firstFailures: FirstFailures | undefined;
-  #description: Uint8Array = new Uint8Array(0);
+  /** Why the server has ended the job early, after it had all tasks. */
+  #failure: Error | undefined;
   #session: JobSession | undefined;
   #link: SchedulerLink | undefined;
   /** Resolves when all earlier messages are with the session. */
@@ -102,18 +90,23 @@ export class ScheduledJob {
   #isSealed = false;
 
   constructor(parts: ScheduledJobParts) {
-    const { id = newJobId(), client, validator, options, isChecked = true } = parts;
+    const { id = newJobId(), client, validator, options, check = {} } = parts;
     const { signal } = this.#cancelled;
-    const codec = new JobCodec({ client, validator, name: id, isPrivate: options.private === true, signal });
-    const checking = { count: () => this.#count, openJob: () => this.#openChecks(), onFailure: this.cancel.bind(this) };
+    const job = { client, validator, name: id, isPrivate: options.private === true, signal };
+    const cancel = (reason: unknown): void => this.cancel(reason);
     this.id = id;
     this.#parts = parts;
-    this.#codec = codec;
-    this.#checks = isChecked ? new SpotChecks({ ...parts, ...checking, codec }) : undefined;
-    this.#receiver = new ResultReceiver(
-      { codec, options, onResult: (result, received) => this.#deliver(result, received) },
-      { signal, abort: (reason) => this.#leave(reason) },
-    );
+    this.#codec = new JobCodec(job);
+    this.#receiver = new ResultReceiver({
+      ...parts,
+      ...job,
+      codec: this.#codec,
+      check: Promise.resolve(check).then((given) => withComparison(given, options)),
+      count: () => this.#count,
+      abort: (reason) => this.#leave(reason),
+      onUnverified: cancel,
+      onArrived: (result) => this.#firstFailures?.note(result, this.#count, signal).catch(cancel),
+    });
     this.#seed = chooseSeed(undefined, options);
     this.#resources = termsOf(parts).resources;
     this.#sending = this.#orCancel(this.#open());
@@ -127,7 +120,7 @@ export class ScheduledJob {
   }
 
   get checks(): CheckTally {
-    return this.#checks?.tally ?? NO_CHECKS;
+    return this.#receiver.tally;
   }
 
   /** Resolves when the server has all tasks, and knows that no more come. Rejects if the job is cancelled first. */
@@ -217,41 +210,36 @@ export class ScheduledJob {
   }
 
   async #open(): Promise<void> {
-    const { validator, options } = this.#parts;
+    const { validator, options, isChecked = true, isMixed } = this.#parts;
     const { signal } = this.#cancelled;
-    this.#description = await this.#codec.describeJob(this.#parts);
+    const description = await this.#codec.describeJob(this.#parts);
     signal.throwIfAborted();
     this.#session = new JobSession({
       name: this.id,
-      isMixed: this.#parts.isMixed,
+      description,
+      isMixed,
       title: options.private ? "" : (options.name ?? "").slice(0, SCHEDULER_LIMITS.titleLength),
-      ...this.#settings(this.#checks === undefined ? 1 : 1 - CHECKS_SHARE),
+      isPrivate: options.private,
+      budget: budgetOf(options),
+      isUnchecked: !isChecked,
+      comparison: storedComparison(options, options.private === true),
+      onChecks: (notice) => this.#receiver.noteChecks(notice),
       onAccepted: (isSealed) => this.#noteAccepted(isSealed),
       onResult: (result, output) => this.#receive(result, output),
       onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),
       onEnd: (outcome) => {
         const error = failureOf(outcome);
-        if (error !== undefined) this.cancel(error);
+        // The checks may still withhold results.
+        if (this.#isSealed) this.#failure = error;
+        else if (error !== undefined) this.cancel(error);
         this.#ended.resolve();
       },
     });
     this.#link = new SchedulerLink(
       validator,
       this.#session,
-      givingUp((error) => this.#leave(error)),
+      failOnLostLink((error) => this.#leave(error)),
     );
-  }
-
-  #openChecks(): CheckJob {
-    const { validator } = this.#parts;
-    return new CheckJob({ validator, name: newJobId(), checks: this.id, ...this.#settings(CHECKS_SHARE) });
-  }
-
-  /** What the job shares with that of its checks. @param share Of the budget. */
-  #settings(share: number): Pick<CheckJobParts, "budget" | "description" | "isPrivate"> {
-    const { options } = this.#parts;
-    const whole = budgetOf(options);
-    return { description: this.#description, isPrivate: options.private, budget: whole && Math.floor(share * whole) };
   }
 
   #noteAccepted(isSealed: boolean): void {
@@ -267,20 +255,11 @@ export class ScheduledJob {
     signal?.addEventListener("abort", onAbort);
     if (signal?.aborted) onAbort();
     await this.#ended.promise;
-    await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#receiver.delivered]);
-    await abortable(Promise.resolve(this.#checks?.decided()), this.#cancelled.signal).catch(() => undefined);
-    await this.#checks?.[Symbol.asyncDispose]();
-    if (hasCode(this.#cancelled.signal.reason, "RESULTS_UNVERIFIED")) await this.#freeResults().catch(() => undefined);
+    await Promise.all([this.#link?.[Symbol.asyncDispose](), this.#orCancel(this.#receiver.finish())]);
+    if (this.#failure !== undefined) this.cancel(this.#failure);
+    await this.#receiver[Symbol.asyncDispose]();
     signal?.removeEventListener("abort", onAbort);
     this.#cancelled.signal.throwIfAborted();
-  }
-
-  /** A later reader would not know that some of them are suspect. */
-  async #freeResults(): Promise<void> {
-    const { validator } = this.#parts;
-    const signal = AbortSignal.timeout(CANCELLING_MS);
-    const [job] = await listScheduledJobs(validator, { prefix: this.id, limit: 1 }, signal);
-    if (job?.isOwn) await freeScheduledJobs(validator, job.user, [this.id], signal);
   }
 
   /** This client cannot go on. */
@@ -294,7 +273,7 @@ export class ScheduledJob {
   }
 
   #orCancel(work: Promise<unknown>): Promise<unknown> {
-    return work.catch((error: unknown) => this.cancel(error));
+    return work.catch((error: unknown) => this.cancel(this.#failure ?? error));
   }
 
   #inTurn(send: (session: JobSession) => unknown): void {
@@ -309,7 +288,6 @@ export class ScheduledJob {
     const description = own && (await this.#codec.describe(own));
     const payload = await this.#codec.encodeInput(session.submitted, { description, enclosed: own?.enclosed, region });
     const index = session.submit(payload, this.#resourcesOf(number));
-    this.#checks?.noteInput(number, payload);
     this.#indexes.set(number, index);
     this.#numbers.set(index, number);
     return index;
@@ -336,11 +314,6 @@ export class ScheduledJob {
     return receiving.catch((error: unknown) => (this.isDetached ? Promise.reject(error) : undefined));
   }
 
-  async #deliver(result: ScheduledResult, received: TaskResult): Promise<void> {
-    await (this.#checks?.receive(result, received) ?? this.#parts.onResult(result));
-    await this.#firstFailures?.note(result, this.#count, this.#cancelled.signal).catch(this.cancel.bind(this));
-  }
-
   #forget(number: number, index: number): void {
     this.#numbers.delete(index);
     this.#indexes.delete(number);
@@ -349,31 +322,13 @@ export class ScheduledJob {
 
   /** Tasks start in order, so one with its own program fails instead of holding up the others. */
   async #unblock(obstacle: Obstacle | null, detail: string | undefined, index = -1): Promise<void> {
+    const { client } = this.#parts;
     const number = this.#numbers.get(index) ?? -1;
     const own = this.#own.get(number);
     if (own === undefined) {
-      if (this.#numbers.has(index)) await this.#explain(this.#parts, obstacle, detail);
+      if (this.#numbers.has(index)) await explainObstacle(client, this.#parts, obstacle, detail);
     } else if (obstacle === "machine" && detail !== undefined) {
       this.#refuse(number, failure("POOL_UNFIT", `No machine accepts the task (${shortLine(detail, MAX_DETAIL)}).`));
-    } else await this.#explain(own, obstacle, detail).catch((error: unknown) => this.#refuse(number, error));
-  }
-
-  /** @throws If waiting cannot help. */
-  async #explain(work: Work, obstacle: Obstacle | null, detail: string | undefined): Promise<void> {
-    const { client } = this.#parts;
-    const { options } = work;
-    if (obstacle === "quota") {
-      const { resources } = termsOf(work);
-      const hours = Number(((billedThreadsOf(resources) * resources.seconds) / 3_600).toPrecision(2));
-      throw failure(
-        "QUOTA_EXCEEDED",
-        `A task may use ${hours} thread-hours, which is more than is left of your quota.`,
-        {
-          hint: "Lower its time limit with --seconds, or ask the lab's administrator for a larger quota.",
-        },
-      );
-    }
-    if (obstacle === "machine") await requireFittingMachine(client, work);
-    if (obstacle !== null) warn(options, describeObstacle(obstacle, detail));
+    } else await explainObstacle(client, own, obstacle, detail).catch((error: unknown) => this.#refuse(number, error));
   }
 }

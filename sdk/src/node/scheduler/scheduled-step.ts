@@ -146,7 +146,13 @@ export class ScheduledStep {
     const { program } = this.#work;
     if (budget <= 0n) throw failure("BUDGET_TOO_SMALL", `Step ${place + 1}: nothing is left of the pipeline's budget.`);
     const earlier = this.#attempts.filter(({ status }) => status === "cancelled");
-    const reading = { ...access, signal: options.signal, onWarning: () => undefined, isContinued: true };
+    const reading = {
+      ...access,
+      signal: options.signal,
+      onWarning: () => undefined,
+      isContinued: true,
+      check: { share: 0 },
+    };
     const done = new Set<number>();
     for await (const { index } of readResults(earlier, reading)) done.add(index);
     const tasks: number[] = [];
@@ -192,7 +198,11 @@ export class ScheduledStep {
       if (event.type === "progress") options.onProgress?.({ step: place, job: event.job, progress: event.progress });
       return event.type === "result" ? undefined : options.onEvent?.(place, event);
     };
-    return runJob(conun, this.#job, { policy: { outputs: false }, signal: options.signal, onEvent });
+    return runJob(conun, this.#job, {
+      policy: { outputs: false, check: options.check },
+      signal: options.signal,
+      onEvent,
+    });
   }
 
   /** The number of its tasks tells, unless the last group of outputs is smaller than the others. */

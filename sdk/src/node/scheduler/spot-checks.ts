@@ -1,205 +1,268 @@
-// Finds a faulty machine by running some tasks twice: docs/design/scheduler.md, "Spot checks".
+// Checks the results that one reader gets, and withholds those in doubt: docs/design/scheduler.md, "Spot checks".
 import { failure } from "../../errors/failure.ts";
-import { differenceOf } from "../../requester/pools/difference.ts";
+import type { MapOptions } from "../../requester/options.ts";
 import { warn } from "../../requester/request/accept.ts";
-import { clockMask } from "../../requester/verify/clock-readings.ts";
-import { areIdentical, DEFAULT_TOLERANCE, hasFailed } from "../../requester/verify/comparison.ts";
-import type { TaskResult } from "../../scheduler/messages.ts";
-import type { CheckJob } from "./check-job.ts";
-import type { JobCodec, ScheduledResult } from "./job-codec.ts";
-import { termsOf, type Work } from "./task-terms.ts";
+import { disputeId } from "../../scheduler/check-state.ts";
+import type { CheckNotice, Dispute } from "../../scheduler/messages.ts";
+import type { FinishedTask, Repetition, Run } from "./check-job.ts";
+import { asksForChecks, type Checking, type CheckTally } from "./check-options.ts";
+import { defaultSample, NO_SAMPLE, requestedSample, type Sample } from "./check-sample.ts";
+import { UNREPRODUCIBLE, unverified, verdictOf } from "./check-verdict.ts";
+import type { ScheduledResult } from "./job-codec.ts";
+import { isComparable, Referee, type RefereeParts } from "./referee.ts";
 
-interface SpotChecksParts extends Work {
-  readonly codec: JobCodec;
-  /** Is called for the first check. */
-  readonly openJob: () => CheckJob;
+export interface SpotChecksParts extends RefereeParts {
+  readonly options: Pick<MapOptions, "onWarning">;
   /** How many tasks the job has so far. */
   readonly count: () => number;
   readonly onResult: (result: ScheduledResult) => Promise<void>;
-  /** Gets the reason why the job must end. */
+  /** Hears at once what {@link SpotChecks.finish} will throw. */
   readonly onFailure: (error: unknown) => void;
 }
 
-/** A finished task that can be run again. */
-interface Finished extends Pick<TaskResult, "index" | "position"> {
-  readonly number: number;
-  /** Undefined if there was no room to keep it. */
-  readonly input: Uint8Array | undefined;
-}
-
-export interface CheckTally {
-  /** Results that a second machine has confirmed. */
-  readonly checked: number;
-  /** Results of faulty machines that others have replaced. */
-  readonly corrected: number;
-  /** The thread-microseconds that both have cost. */
-  readonly micros: number;
-}
-
-export const NO_CHECKS: CheckTally = { checked: 0, corrected: 0, micros: 0 };
-
-/** One task in 50 is checked. The sample lies in the job's first three quarters, so that its checks end in time. */
-export const SAMPLE = { tasks: 50, stride: 37, first: 18 } as const;
-/** The inputs of other tasks are kept up to this size, each with this overhead. Those of the sample may take as much again. */
-const KEPT = { bytes: 64 * 2 ** 20, overhead: 256 } as const;
-
-const isInSample = (number: number): boolean => number % SAMPLE.stride === SAMPLE.first;
-
 export class SpotChecks implements AsyncDisposable {
-  readonly #counts = { checked: 0, corrected: 0 };
   readonly #parts: SpotChecksParts;
-  readonly #startedAt = Date.now();
-  readonly #inputs = new Map<number, Uint8Array>();
-  /** By machine. */
-  readonly #finished = new Map<string, Finished[]>();
+  readonly #options: Checking;
+  readonly #referee: Referee;
+  readonly #counts = { checked: 0, corrected: 0, missed: 0 };
+  /** Both are by machine. */
+  readonly #handedOut = new Map<string, FinishedTask[]>();
+  readonly #withheld = new Map<string, Run[]>();
+  /** The machines that have passed a check. */
+  readonly #passed = new Set<string>();
   readonly #faulty = new Set<string>();
-  /** The work that follows from a difference. The job waits for this, and not for its other checks. */
-  readonly #deciding = new Set<Promise<unknown>>();
-  #job: CheckJob | undefined;
-  #keptBytes = 0;
-  #drawn = 0;
+  /** The open disputes, with the attempts to decide them. */
+  readonly #disputes = new Map<Dispute, Promise<void>>();
+  readonly #knownDisputes = new Set<string>();
+  /** The tasks of faulty machines that have no new result yet. */
+  readonly #redoing = new Set<number>();
+  /** What the reader waits for at its end. That excludes the repetitions of the default sample. */
+  readonly #work = new Set<Promise<void>>();
+  readonly #failures: unknown[] = [];
+  #sample: Sample;
+  #holdsAll: boolean;
+  #isUnreproducible = false;
+  /** From then on, a repetition that arrives is too late. */
   #isOver = false;
 
-  constructor(parts: SpotChecksParts) {
+  /** @throws ConunError `ARGUMENT_INVALID` if this reader cannot have the checks that it asks for. */
+  constructor(parts: SpotChecksParts, options: Checking, notice: CheckNotice) {
     this.#parts = parts;
+    this.#options = options;
+    this.#referee = new Referee(parts, options, notice);
+    this.#holdsAll = this.#isRequested && options.wait === true;
+    const { inability } = this.#referee;
+    if (this.#isRequested && inability !== undefined) throw failure("ARGUMENT_INVALID", inability);
+    const isOff = notice.isOff || options.share === 0 || inability !== undefined;
+    const usual = isOff ? NO_SAMPLE : defaultSample(notice.sampleFrom, parts.count);
+    this.#sample = this.#isRequested ? requestedSample(options) : usual;
+    this.note(notice);
   }
 
   get tally(): CheckTally {
-    return { ...this.#counts, micros: this.#job?.micros ?? 0 };
+    const { checked, corrected } = this.#counts;
+    const doubted = [...this.#handedOut, ...this.#withheld].filter(([machine]) => this.#isDisputed(machine));
+    const suspects = [...this.#redoing, ...doubted.flatMap(([, tasks]) => tasks.map(({ number }) => number))];
+    return { checked, corrected, micros: this.#referee.micros, suspects };
   }
 
-  noteInput(number: number, input: Uint8Array): void {
-    if (this.#keptBytes > (isInSample(number) ? 2 : 1) * KEPT.bytes) return;
-    this.#keptBytes += input.length + KEPT.overhead;
-    this.#inputs.set(number, input);
+  /** Takes up what the server knows, which other readers may have found. */
+  note({ disputes, faulty }: CheckNotice): void {
+    for (const machine of faulty) this.#discard(machine);
+    for (const dispute of disputes) {
+      if (!this.#knownDisputes.has(disputeId(dispute))) this.#open(dispute, () => this.#resume(dispute));
+    }
   }
 
-  /** Hands a result out, unless its machine is known to be faulty. It may check it afterwards. */
-  async receive(result: ScheduledResult, { index, position }: TaskResult): Promise<void> {
-    const { index: number, machine } = result;
-    const task = { number, index, position, input: this.#inputs.get(number) };
-    this.#inputs.delete(number);
-    if (this.#faulty.has(machine)) return this.#decide(this.#redo(task, machine, "unchecked"));
-    await this.#parts.onResult(result);
-    if (this.#faulty.has(machine)) return this.#decide(this.#redo(task, machine, "corrected"));
-    const own = this.#finishedOn(machine);
-    // One task without its input is enough to show that not all can be redone.
-    if (task.input !== undefined || own.at(-1)?.input !== undefined || own.length === 0) own.push(task);
-    const isDue = isInSample(number) && this.#drawn < Math.floor(this.#parts.count() / SAMPLE.tasks);
-    if (!isDue || this.#finished.size < 2 || hasFailed(result) || result.resumed) return;
-    this.#drawn++;
-    this.#check(task, result).catch(this.#parts.onFailure);
+  /** Hands a result out, unless it must wait. It may check it afterwards. */
+  async receive(run: Run, result: ScheduledResult): Promise<void> {
+    await this.#place(run, result);
+    if (this.#faulty.has(result.machine) || !isComparable(result)) return;
+    if (this.#sample.draws(run)) this.#check(run);
   }
 
-  /** Resolves when each difference that was found is decided. */
-  async decided(): Promise<void> {
-    while (this.#deciding.size > 0) await Promise.all(this.#deciding);
+  /** Call it after the last result. @throws ConunError `RESULTS_UNVERIFIED` if a result stays in doubt. */
+  async finish(): Promise<void> {
+    for (const run of this.#sample.takeRest()) this.#check(run);
+    await this.#idle();
+    this.#isOver = true;
+    this.#holdsAll &&= this.#failures.length > 0;
+    this.#release();
+    await this.#idle();
+    const found = { faulty: [...this.#faulty], failures: this.#failures, isUnreproducible: this.#isUnreproducible };
+    const verdict = verdictOf({ ...this.#counts, ...found, isRequested: this.#isRequested });
+    if (verdict.outcome === "incomplete") warn(this.#parts.options, verdict.message);
+    this.#options.onVerdict?.(verdict);
+    if (this.#failures.length > 0) throw this.#failures[0];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isOver = true;
-    await this.#job?.[Symbol.asyncDispose]();
+    await this.#referee[Symbol.asyncDispose]();
+    await this.#idle();
+    this.#options.onTally?.(this.tally);
   }
 
-  #finishedOn(machine: string): Finished[] {
-    if (!this.#finished.has(machine)) this.#finished.set(machine, []);
-    return this.#finished.get(machine) as Finished[];
+  get #isRequested(): boolean {
+    return asksForChecks(this.#options);
   }
 
-  #decide(work: Promise<unknown>): void {
-    const done = work.catch(this.#parts.onFailure).finally(() => this.#deciding.delete(done));
-    this.#deciding.add(done);
+  #isDisputed(machine: string): boolean {
+    return [...this.#disputes.keys()].some(({ machines }) => machines.includes(machine));
   }
 
-  async #check(task: Finished, first: ScheduledResult): Promise<void> {
-    const second = await this.#opinion(task, [first.machine]);
-    if (second !== undefined) this.#decide(this.#compare(task, first, second));
-  }
-
-  async #compare(task: Finished, first: ScheduledResult, second: ScheduledResult): Promise<void> {
-    const difference = await this.#differenceOf(first, second);
-    if (difference === undefined) {
-      this.#counts.checked++;
-      return;
-    }
-    const runs = [first, second];
-    const machines = runs.map(({ machine }) => machine);
-    // Without a third machine, each of the two has to repeat its own result.
-    const third = await this.#opinion(task, machines);
-    const isConfirmed = async (run: ScheduledResult): Promise<boolean | undefined> => {
-      const again =
-        third ??
-        (await this.#opinion(
-          task,
-          machines.filter((machine) => machine !== run.machine),
-        ));
-      return again && (await this.#differenceOf(run, again)) === undefined;
+  /** @returns Resolves when the work has ended, in whatever way. */
+  #track(work: Promise<void>): Promise<void> {
+    const fail = (error: unknown): void => {
+      this.#failures.push(error);
+      this.#parts.onFailure(error);
     };
-    const confirmed = await Promise.all(runs.map(isConfirmed));
-    const refuted = machines.filter((_, at) => confirmed[at] === false);
-    if (refuted.length === runs.length) this.#giveUp(difference);
-    else if (refuted[0] !== undefined && confirmed.includes(true)) this.#discard(refuted[0], difference);
-    else if (!machines.some((machine) => this.#faulty.has(machine))) {
+    const done = work.catch(fail).finally(() => this.#work.delete(done));
+    this.#work.add(done);
+    return done;
+  }
+
+  async #idle(): Promise<void> {
+    while (this.#work.size > 0) await Promise.all(this.#work);
+  }
+
+  /** Hands a result out, withholds it, or has its task redone. */
+  async #place(run: Run, result: ScheduledResult): Promise<void> {
+    const { number, received } = run;
+    const { machine } = received;
+    if (!this.#faulty.has(machine)) {
+      if (this.#holdsAll || this.#isDisputed(machine)) return void listOf(this.#withheld, machine).push(run);
+      const isSampled = this.#isRequested && this.#passed.has(machine) && result.check === "unchecked";
+      this.#parts.signal.throwIfAborted();
+      await this.#parts.onResult(isSampled ? { ...result, check: "sampled" } : result);
+    }
+    // The machine may have been found faulty during the delivery.
+    if (this.#faulty.has(machine)) this.#track(this.#redo(run));
+    else listOf(this.#handedOut, machine).push({ number, received });
+  }
+
+  /** Hands out the withheld results that need wait no longer. */
+  #release(): void {
+    const handOut = async (runs: readonly Run[]): Promise<void> => {
+      for (const run of runs) await this.#place(run, await this.#referee.decode(run));
+    };
+    for (const [machine, runs] of this.#withheld) {
+      if (!this.#holdsAll && !this.#isDisputed(machine)) this.#track(handOut(runs.splice(0)));
+    }
+  }
+
+  #check(first: Run): void {
+    const { machine } = first.received;
+    if (this.#faulty.has(machine)) return;
+    const checking = this.#referee.opinion(first, [machine]).then((second) => {
+      if (this.#isOver) return;
+      if (second !== undefined) this.#track(this.#compare(first, second));
+      else if (this.#isRequested && !this.#faulty.has(machine)) this.#counts.missed++;
+    });
+    if (this.#isRequested) this.#track(checking);
+    else checking.catch(this.#parts.onFailure);
+  }
+
+  async #compare(first: Run, second: Repetition): Promise<void> {
+    const machines: Dispute["machines"] = [first.received.machine, second.received.machine];
+    const difference = await this.#referee.differenceOf(first, second);
+    if (difference === undefined) return this.#pass(machines[0]);
+    // One dispute between two machines is enough at a time.
+    for (const [dispute, deciding] of this.#disputes) {
+      if (!machines.every((machine) => dispute.machines.includes(machine))) continue;
+      await deciding;
+      if (this.#disputes.has(dispute)) return;
+    }
+    if (this.#isUnreproducible) return;
+    if (machines.some((machine) => this.#faulty.has(machine))) return this.#check(first);
+    const dispute = { index: first.received.index, machines, repeat: second.repeat };
+    this.#open(dispute, async () => {
+      await this.#referee.reportFound(dispute);
+      await this.#decide(dispute, [first, second], difference);
+    });
+  }
+
+  #pass(machine: string): void {
+    this.#counts.checked++;
+    this.#passed.add(machine);
+  }
+
+  #open(dispute: Dispute, decide: () => Promise<void>): void {
+    this.#knownDisputes.add(disputeId(dispute));
+    this.#disputes.set(dispute, this.#track(decide()));
+  }
+
+  /** Decides another reader's dispute. This reader may compare more leniently. */
+  async #resume(dispute: Dispute): Promise<void> {
+    const { inability } = this.#referee;
+    const runs = inability === undefined ? await this.#referee.runsOf(dispute) : undefined;
+    if (runs === undefined) {
+      const why = inability ?? "The server no longer keeps them.";
+      throw unverified(
+        `The runs of task ${dispute.index} on ${dispute.machines.join(" and ")} differ. ${why}`,
+        dispute.machines,
+      );
+    }
+    const difference = await this.#referee.differenceOf(...runs);
+    await (difference === undefined ? this.#close(dispute) : this.#decide(dispute, runs, difference));
+  }
+
+  async #decide(dispute: Dispute, runs: [Run, Run], difference: string): Promise<void> {
+    const { machines } = dispute;
+    const ruling = await this.#referee.rule(...runs);
+    // One of the machines may have been found faulty meanwhile.
+    if (!this.#disputes.has(dispute)) return;
+    if (ruling === undefined) {
       throw unverified(`${difference} No third machine could decide between ${machines.join(" and ")}.`, machines);
     }
+    const faulty = typeof ruling === "object" ? ruling.faulty : undefined;
+    if (faulty !== undefined) {
+      warn(this.#parts.options, `Machine ${faulty} gave a wrong result, so others redo its tasks. ${difference}`);
+    }
+    if (ruling === "both") this.#stopSampling(difference);
+    else if (faulty !== machines[0]) this.#pass(machines[0]);
+    await this.#close(dispute, faulty);
   }
 
-  #giveUp(difference: string): void {
-    if (this.#drawn === Number.POSITIVE_INFINITY) return;
-    this.#drawn = Number.POSITIVE_INFINITY;
-    warn(this.#parts.options, `The program's results change from run to run, so they cannot be checked. ${difference}`);
+  async #close(dispute: Dispute, faulty?: string): Promise<void> {
+    await this.#referee.reportDecided(dispute, faulty);
+    if (faulty !== undefined) this.#discard(faulty);
+    this.#disputes.delete(dispute);
+    this.#release();
   }
 
-  #discard(machine: string, difference: string): void {
+  #stopSampling(difference: string): void {
+    if (!this.#isUnreproducible) warn(this.#parts.options, `${UNREPRODUCIBLE} ${difference}`);
+    this.#isUnreproducible = true;
+    this.#sample = NO_SAMPLE;
+  }
+
+  #discard(machine: string): void {
     if (this.#faulty.has(machine)) return;
     this.#faulty.add(machine);
-    warn(
-      this.#parts.options,
-      `Machine ${machine} gave a wrong result, so other machines redo its tasks. ${difference}`,
-    );
-    for (const task of this.#finished.get(machine) ?? []) this.#decide(this.#redo(task, machine, "corrected"));
-  }
-
-  async #redo(task: Finished, machine: string, check: ScheduledResult["check"] & string): Promise<void> {
-    const result = await this.#rerun(task, [...this.#faulty], task.position);
-    if (result !== undefined && this.#faulty.has(result.machine)) return this.#redo(task, machine, check);
-    if (result === undefined) {
-      throw unverified(`Machine ${machine} gave a wrong result, and not all of its tasks could be redone.`, [machine]);
+    for (const dispute of this.#disputes.keys()) if (dispute.machines.includes(machine)) this.#disputes.delete(dispute);
+    for (const tasks of [this.#handedOut, this.#withheld]) {
+      for (const task of tasks.get(machine)?.splice(0) ?? []) this.#track(this.#redo(task));
     }
-    await this.#parts.onResult({ ...result, check });
+    this.#release();
+  }
+
+  async #redo(task: FinishedTask): Promise<void> {
+    this.#redoing.add(task.number);
+    const run = await this.#referee.redo(task);
+    if (run === undefined) {
+      const { machine } = task.received;
+      throw unverified(`Machine ${machine} gave a wrong result, and not all of its tasks were redone.`, [machine]);
+    }
+    await this.receive(run, await this.#referee.decode(run));
+    // If that machine has just been found faulty too, the task is being redone again.
+    if (this.#faulty.has(run.received.machine)) return;
+    this.#redoing.delete(task.number);
     this.#counts.corrected++;
-    if (this.#faulty.has(result.machine)) return this.#redo(task, result.machine, "corrected");
-    this.#finishedOn(result.machine).push(task);
-  }
-
-  /** A run that fails, or that has resumed from a checkpoint, says nothing about another one. */
-  async #opinion(task: Finished, avoid: readonly string[]): Promise<ScheduledResult | undefined> {
-    const result = await this.#rerun(task, [...avoid, ...this.#faulty]);
-    return result === undefined || hasFailed(result) || result.resumed ? undefined : result;
-  }
-
-  async #rerun(task: Finished, avoid: string[], replaces?: number): Promise<ScheduledResult | undefined> {
-    const { codec, openJob } = this.#parts;
-    if (task.input === undefined || this.#isOver) return undefined;
-    this.#job ??= openJob();
-    const rerun = await this.#job.run(task.input, { ...termsOf(this.#parts).resources, avoid, replaces });
-    return (
-      rerun && (await codec.decodeResult(task.number, { ...rerun.received, index: task.index }, rerun.encoded)).result
-    );
-  }
-
-  /** One sentence, or undefined if the runs agree. */
-  async #differenceOf(a: ScheduledResult, b: ScheduledResult): Promise<string | undefined> {
-    const { program, options } = this.#parts;
-    if (program.traits.isDeterministic) return areIdentical(a, b) ? undefined : `The runs of task ${a.index} differ.`;
-    const { tolerance = DEFAULT_TOLERANCE, compareIgnore = "", signal } = options;
-    const mask = clockMask({ from: this.#startedAt, until: Date.now() });
-    return (await differenceOf([a, b], tolerance, compareIgnore, signal, mask))?.text;
   }
 }
 
-const unverified = (message: string, suspects: readonly string[]): Error =>
-  failure("RESULTS_UNVERIFIED", message, {
-    hint: "Do not rely on these results, and tell the lab's administrator. If only rounding differs, raise --tolerance.",
-    details: { suspects },
-  });
+function listOf<Item>(lists: Map<string, Item[]>, key: string): Item[] {
+  if (!lists.has(key)) lists.set(key, []);
+  return lists.get(key) as Item[];
+}

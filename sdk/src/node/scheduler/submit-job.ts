@@ -54,8 +54,8 @@ export async function submitJob(
 ): Promise<Submitted & { readonly summary: JobSummary }> {
   options.signal?.throwIfAborted();
   let job!: ScheduledJob;
-  const feed = new ResultFeed((onResult, signal) => {
-    const parts = { client, validator, program, options: { ...options, signal }, onResult };
+  const feed = new ResultFeed((reader, signal) => {
+    const parts = { client, validator, program, options: { ...options, signal }, ...reader };
     job = new ScheduledJob({ ...parts, id, isDetachable: true });
     return job.done;
   });
@@ -70,7 +70,7 @@ export async function submitJob(
     if (summary === undefined) throw failure("JOB_UNKNOWN", `The lab's scheduler no longer has job ${id}.`);
     const leaveUnread = (): unknown => feed.isUnread && feed.leave();
     sleep(READER_MS, undefined, { signal: closed, ref: false }).then(leaveUnread, leaveUnread);
-    return { program, options, summary, feed, checks: () => job.checks };
+    return { program, options, summary, feed };
   } catch (error) {
     await feed.leave(error);
     throw job.isDetached ? afterPosting(error, id, options.signal) : error;

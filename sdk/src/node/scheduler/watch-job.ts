@@ -5,36 +5,39 @@ import { type JobOutcome, JobSession } from "../../scheduler/job-session.ts";
 import { WITHDRAWN } from "../../scheduler/messages.ts";
 import { describeObstacle } from "../../scheduler/obstacles.ts";
 import { JobCodec } from "./job-codec.ts";
-import { failureOf, givingUp } from "./job-troubles.ts";
+import { failOnLostLink, failureOf } from "./job-errors.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
 
 /**
  * Hands out all results of an existing job, and waits for those that are not there yet. Whatever ends this, the job goes on.
  *
- * @throws ConunError `NO_MATCH` after the last result of a cancelled job.
+ * @throws ConunError `NO_MATCH` after the last result of a cancelled job, and `RESULTS_UNVERIFIED` after the last
+ * one that is not in doubt.
  */
 export async function watchScheduledJob(
   { user, name, isPrivate }: Pick<JobSummary, "isPrivate" | "name" | "user">,
   parts: ResultReceiverParts,
 ): Promise<void> {
-  const { client, validator, options, onResult } = parts;
+  const { client, validator, options } = parts;
   const failed = new AbortController();
   const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
   const abort = (reason: unknown): void => failed.abort(reason);
   const codec = new JobCodec({ client, validator, name, isPrivate, signal });
-  const receiver = new ResultReceiver({ codec, options, onResult: (result) => onResult(result) }, { signal, abort });
+  const count = (): number => session.accepted;
+  await using receiver = new ResultReceiver({ ...parts, name, isPrivate, codec, count, signal, abort });
   const ended = Promise.withResolvers<JobOutcome>();
-  const session = new JobSession({
+  const session: JobSession = new JobSession({
     user,
     name,
     onResult: (result, output) =>
       receiver.receive(result.code === WITHDRAWN ? undefined : result.index, result, output),
     onBlocked: (obstacle, detail) => obstacle !== null && warn(options, describeObstacle(obstacle, detail)),
+    onChecks: (notice) => receiver.noteChecks(notice),
     onEnd: ended.resolve,
   });
-  await using _ = new SchedulerLink(validator, session, givingUp(abort));
-  const failure = failureOf(await abortable(ended.promise, signal).finally(() => receiver.delivered));
-  signal.throwIfAborted();
+  await using _ = new SchedulerLink(validator, session, failOnLostLink(abort));
+  const failure = failureOf(await abortable(ended.promise, signal));
+  await receiver.finish();
   if (failure !== undefined) throw failure;
 }

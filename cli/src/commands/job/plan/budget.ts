@@ -26,6 +26,7 @@ import { describeShortfall } from "../track/short.ts";
 import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
 import { longPlan } from "./long-plan.ts";
+import { mayFail } from "./may-fail.ts";
 import { showMeasuring } from "./measuring.ts";
 import {
   confidenceRows,
@@ -103,9 +104,8 @@ export async function agreeOnBudget(
   const numbered = (measured: Measurement | undefined) => withInputNumbers(measured, indexes);
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
-  // Reused results show that the program works, and the tasks that remain may be just those that always fail.
-  const mayFail = options.allowFailures ?? ((reused ?? 0) > 0 || undefined);
-  const isUnseen = context.yes && !mayFail;
+  const trialMayFail = mayFail(options, reused);
+  const isUnseen = context.yes && !trialMayFail;
   const warnOfResults = (measured: Measurement | undefined): void => {
     for (const text of [describeEmptiness(measured), describeSameness(measured)]) warn(text);
   };
@@ -113,7 +113,7 @@ export async function agreeOnBudget(
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
     // Python's executor always allows failures. Without `trial`, each of its calls would be a batch.
     trial: options.allowFailures !== true || (options.stream === true && options.native === true),
-    trialMayFail: mayFail,
+    trialMayFail,
     onTrialAwaited: (needed) =>
       context.out.note(describeTrialWait(needed, options.budget !== undefined, words), "status"),
     onTrialEnded: (measured, expected) => {

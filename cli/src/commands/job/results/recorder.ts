@@ -184,6 +184,14 @@ export class Recorder implements AsyncDisposable {
     this.#delivered.delete(index);
   }
 
+  /** Moves a result aside, even an edited one. It reads no file, so an interrupted command can still do it. */
+  async setAside(index: number, keep: Keep): Promise<void> {
+    await this.#distrust(index);
+    await keep(this.#pathOf(index));
+    await this.#set(index, undefined);
+    this.#delivered.delete(index);
+  }
+
   /** The job's checks have ended. @param status Of the results that this command has received. */
   async end(
     status: RecordedResult["status"],

@@ -151,11 +151,12 @@ export class ResultWriter {
     this.outcomes.set(result);
   }
 
-  /** Makes room for another result of a task, however the one before had ended. */
-  async remove(index: number): Promise<void> {
+  /** Makes room for another result of a task, however the one before had ended. A suspect one goes even if it was edited. */
+  async remove(index: number, isSuspect = false): Promise<void> {
     const keep = this.#keeper(index);
     const failedOutput = this.#failedOutputAt(index);
-    await (this.recorder === undefined ? keep(this.#pathOf(index)) : this.recorder.remove(index, keep));
+    if (this.recorder === undefined) await keep(this.#pathOf(index));
+    else await (isSuspect ? this.recorder.setAside(index, keep) : this.recorder.remove(index, keep));
     await keep(logPath(this.#folder, index));
     await clearFailedOutput(this.#folder, failedOutput, keep);
     this.#remarks.delete(index);

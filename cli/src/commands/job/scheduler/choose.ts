@@ -1,12 +1,13 @@
 /** Decides whether a lab's scheduler runs a command's job. */
 import type { MapOptions } from "@conun/sdk";
 import { readNames } from "@conun/sdk/internal/status";
-import { honours, isSchedulable, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
+import { honours, isSchedulable, needsOwnChecks, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { type AppendOptions, isForOneJob } from "../append.ts";
 import type { Lab } from "../last-lab.ts";
 import { estimateOptions } from "../options.ts";
+import { mayFail } from "../plan/may-fail.ts";
 import { showPreparing } from "../plan/preparing.ts";
 import { describeEmptiness, describeFailures, describeSameness, requireAble } from "../plan/warnings.ts";
 import { withInputNumbers } from "../record/task-numbers.ts";
@@ -15,10 +16,9 @@ import type { JobOrder } from "../submit/post.ts";
 type Order = Pick<JobOrder, "indexes" | "inputs" | "program" | "reused"> & { readonly options: AppendOptions };
 
 /** A command's options as the scheduler's job takes them. */
-export function scheduledOptions({ options, reused = 0 }: Pick<Order, "options" | "reused">): MapOptions {
+export function scheduledOptions({ options, reused }: Pick<Order, "options" | "reused">): MapOptions {
   const { tolerance, compareIgnore, allowFailures } = options;
-  // Reused results show that the program works, and the tasks that remain may be just those that always fail.
-  const trial = { trial: allowFailures !== true, trialMayFail: allowFailures === true || reused > 0 };
+  const trial = { trial: allowFailures !== true, trialMayFail: mayFail(options, reused) };
   return { ...estimateOptions(options), tolerance, compareIgnore, ...trial };
 }
 
@@ -28,8 +28,8 @@ export function scheduledOptions({ options, reused = 0 }: Pick<Order, "options" 
  */
 export async function labFor(context: Context, conun: Conun, order: Order): Promise<Lab | undefined> {
   const { program, options } = order;
-  const { check, ...others } = options;
-  if (context.dryRun || check || isForOneJob(others) || others.compare !== undefined) return undefined;
+  const { check: share, ...others } = options;
+  if (context.dryRun || isForOneJob(others) || needsOwnChecks(program.traits, { share })) return undefined;
   const chosen = scheduledOptions(order);
   if (!honours(chosen)) return undefined;
   const names = await readNames(conun.client, context.signal);

@@ -1,4 +1,4 @@
-/** Writes the results of a scheduler's job into a folder. Each is final as it arrives. */
+/** Writes the results of a scheduler's job into a folder. Each is final as it arrives, unless a spot check doubts it. */
 import { withHint } from "@conun/cli-kit/internal";
 import { hasCode, sum, weiOfThreadMicros } from "@conun/sdk/internal";
 import { NO_CHECKS } from "@conun/sdk/internal/streams";
@@ -16,6 +16,7 @@ import { ArrivalScreen } from "./screen.ts";
 import {
   type Arrival,
   awaitEnd,
+  ENDINGS,
   type Follower,
   failureHint,
   guaranteeFor,
@@ -31,7 +32,7 @@ interface Writing extends Receiving {
 
 /** Whether a result touches only its own file, so that others can be written meanwhile. */
 function isPlain(result: Arrival): boolean {
-  if (result.retry !== undefined) return false;
+  if (result.retry !== undefined || result.check === "corrected") return false;
   const { files, folders } = splitOutput(result.output);
   return outcome(result) === "ok" && result.stored === undefined && files.size + folders.length === 0;
 }
@@ -62,16 +63,18 @@ export async function writeScheduled(
   const costs = new Map<number, bigint>();
   const machines = new Map<number, string>();
   const costOf: CostOf = (task) => costs.get(task);
-  // The same command must not reuse what a suspect machine has computed.
-  const dropSuspect = async (cause: unknown): Promise<unknown> => {
-    const suspects: string[] = hasCode(cause, "RESULTS_UNVERIFIED") ? Object(cause).details.suspects : [];
-    for (const [index, machine] of machines) if (suspects.includes(machine)) await writer.remove(index);
-    return cause;
+  // However the command ends, a later one must not reuse what a suspect machine has computed.
+  const dropSuspect = async (source: ResultSource): Promise<void> => {
+    for (const task of source.checks?.().suspects ?? []) {
+      const index = writer.indexOf(task);
+      if (index !== undefined) await writer.remove(index, true);
+    }
   };
   /** @returns As {@link awaitEnd}. */
   const receive = async (source: ResultSource, showsFailures: boolean): Promise<unknown> => {
     using screen = new ArrivalScreen(given, source.tasks, showsFailures);
     writer.downloads = { signal: given.signal, onProgress: screen.transferring };
+    const shown = new Set<number>();
     const write = async (arrived: Arrival): Promise<void> => {
       const result = delivery.place(writer, arrived);
       const isCorrected = arrived.check === "corrected";
@@ -80,23 +83,25 @@ export async function writeScheduled(
         await writer.write(result, isCorrected || result.retry !== undefined);
         machines.set(result.index, result.machine);
       }
-      if (isCorrected) return;
+      if (shown.has(arrived.index)) return;
+      shown.add(arrived.index);
       costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
       screen.show(result ?? arrived);
     };
-    const follower = { onStored: () => screen.draw(), onResult: inTurn(write) };
+    const follower = { onStored: () => screen.draw(), onResult: inTurn(write), takesCorrections: true };
     const ending = awaitEnd(given, source, { ...options, out }, follower);
-    return await ending.then(dropSuspect).finally(() => {
+    return await ending.finally(async () => {
+      await dropSuspect(source);
       for (const [index, result] of recorder?.keepFinal() ?? []) {
         writer.count(index, result);
         costs.set(recorder?.state.entries[index]?.task ?? index, BigInt(result.cost ?? 0));
       }
-      return recorder?.end("final", trust, costOf);
+      await recorder?.end("final", trust, costOf);
     });
   };
   const cause = await receive(job, options.again === undefined);
   if (hasCode(cause, "JOB_PRIVATE", "TRIAL_FAILED")) throw cause;
-  const retry = await options.again?.(writer);
+  const retry = hasCode(cause, "RESULTS_UNVERIFIED") ? undefined : await options.again?.(writer);
   // A retry that ends early leaves the failed results in place, so their error would hide its own.
   const retryCause = retry && (await receive(retry, true));
   if (cause !== undefined && costs.size === 0 && !given.dryRun) throw retryCause ?? cause;
@@ -107,16 +112,16 @@ export async function writeScheduled(
   const seconds = options.since === undefined ? undefined : (performance.now() - options.since) / 1000;
   const speed = { workers: new Set(machines.values()).size, seconds, speedup: undefined };
   const windowEnd = options.earlier?.windowEnd ?? null;
+  const early = delivered.unsolved > 0 || !hasCode(cause, ...ENDINGS) ? (cause as Error | undefined) : undefined;
   const value = {
-    ...{ ok: delivered.isOk, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
+    ...{ ok: delivered.isOk && early === undefined, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
     ...{ spent, cost: spent, ...speed, final: windowEnd === null, windowEnd },
   };
   const evidence = checks.checked + checks.corrected === 0 ? TRUSTED_MACHINES : tallyText(checks);
   const rows: Row[] = [...delivered.rows, ["checked", evidence], ["used", LAB_WORDS.amount(spent)]];
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
-  const unsolved = delivered.unsolved > 0 ? (cause as Error | undefined) : undefined;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));
-  return { value, text, rows, failure: (retryCause as Error | undefined) ?? unsolved ?? delivered.missing ?? failed };
+  return { value, text, rows, failure: (retryCause as Error | undefined) ?? early ?? delivered.missing ?? failed };
 }
 
 /** As `collect`. */

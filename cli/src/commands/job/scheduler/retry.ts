@@ -5,7 +5,7 @@ import { failure } from "@conun/sdk";
 import type { TaskInput } from "@conun/sdk/internal";
 import { SEARCHED } from "@conun/sdk/internal/node";
 import type { PayloadHead, Resources } from "@conun/sdk/internal/scheduler";
-import { KeptTasks, termsOf } from "@conun/sdk/internal/streams";
+import { type CheckTally, KeptTasks, NO_CHECKS, termsOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
@@ -106,7 +106,11 @@ async function post(
   await forgetJob(link.jobId);
   const follow: ResultSource["follow"] = (own, follower) =>
     submission.follow(own, { ...follower, onResult: (result) => follower.onResult(renumbered(result, link)) });
-  return { ...submission, id: job.id, follow };
+  const checks = (): CheckTally => {
+    const tally = submission.checks?.() ?? NO_CHECKS;
+    return { ...tally, suspects: tally.suspects.map((task) => tasks[task] as number) };
+  };
+  return { ...submission, id: job.id, follow, checks };
 }
 
 /** A retry keeps the memory and output limits, and a container's time limit if that is above the default. */

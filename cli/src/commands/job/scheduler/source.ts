@@ -2,11 +2,19 @@
 import { failure, type Guarantee, guaranteeOf, type JobId, NOBODY } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import type { Names } from "@conun/sdk/internal/status";
-import { type CheckTally, type ScheduledResult, watchScheduledJob } from "@conun/sdk/internal/streams";
+import {
+  type Checking,
+  type CheckTally,
+  NO_CHECKS,
+  type ScheduledResult,
+  watchScheduledJob,
+} from "@conun/sdk/internal/streams";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
+import { comparisonOf } from "../containers/compare.ts";
 import { shortId } from "../job-id.ts";
+import type { WaitingOptions } from "../options.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { detached, left } from "../results/collect.ts";
 import { forgetJob } from "../submit/unfinished.ts";
@@ -20,6 +28,8 @@ export interface Arrival extends ScheduledResult {
 export interface Follower {
   /** The server has all tasks. */
   readonly onStored?: () => void;
+  /** Whether it can replace a result. Otherwise it gets none before the checks of `--check` have ended. */
+  readonly takesCorrections?: boolean;
   /** Calls may overlap. */
   readonly onResult: (result: Arrival) => Promise<void>;
 }
@@ -52,23 +62,40 @@ export const failureHint = (jobId: string): string =>
   `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. \`${COMMAND} job retry ${shortId(jobId)} --failed\` runs the failed tasks again, with other limits if you give some. If you fix the script, command or environment, repeat \`job map\` with the same --out.`;
 
 /** The ways in which a job ends before each task has a result, or in which its results are gone. */
-const ENDINGS = ["BUDGET_TOO_SMALL", "NO_MATCH", "JOB_UNKNOWN"];
+export const ENDINGS = ["BUDGET_TOO_SMALL", "NO_MATCH", "JOB_UNKNOWN"];
+
+type CheckFlags = Pick<WaitingOptions, "check" | "compare" | "compareIgnore" | "tolerance"> & {
+  readonly confidence?: number | undefined;
+};
 
 /** A job that the server already has. A task that this machine has retried gets the result of its last retry. */
-export function watched(job: FoundJob): ResultSource {
+export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
   const { id, tasks, names, isPrivate } = job;
   let goesOn = true;
+  let tally = NO_CHECKS;
   const noteEnd = (error: unknown): never => {
-    goesOn = !hasCode(error, "JOB_PRIVATE", ...ENDINGS);
+    goesOn = !hasCode(error, "ARGUMENT_INVALID", "JOB_PRIVATE", "RESULTS_UNVERIFIED", ...ENDINGS);
     throw error;
   };
-  const follow: ResultSource["follow"] = async (context, { onStored, onResult }) => {
+  const follow: ResultSource["follow"] = async (context, { onStored, onResult, takesCorrections }) => {
     await using reader = await readerOf(context, job).catch(noteEnd);
     onStored?.();
-    await watchWithRetries(context, { ...job, client: reader.client }, onResult).catch(noteEnd);
+    const onTally = (more: CheckTally): void => {
+      tally = added(tally, more);
+    };
+    const comparison = await comparisonOf(id, flags, context.signal);
+    const check = { ...comparison, share: flags.check, confidence: flags.confidence, wait: !takesCorrections, onTally };
+    await watchWithRetries(context, { ...job, client: reader.client }, check, onResult).catch(noteEnd);
   };
-  return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn };
+  return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn, checks: () => tally };
 }
+
+const added = (a: CheckTally, b: CheckTally): CheckTally => ({
+  checked: a.checked + b.checked,
+  corrected: a.corrected + b.corrected,
+  micros: a.micros + b.micros,
+  suspects: [...a.suspects, ...b.suspects],
+});
 
 /** A retry's result as one of the first job. */
 export const renumbered = (result: ScheduledResult, { jobId, tasks }: RetryLink): Arrival => ({
@@ -77,26 +104,37 @@ export const renumbered = (result: ScheduledResult, { jobId, tasks }: RetryLink)
   retry: jobId,
 });
 
-async function watchWithRetries(context: Context, job: FoundJob, onResult: Follower["onResult"]): Promise<void> {
+async function watchWithRetries(
+  context: Context,
+  job: FoundJob,
+  check: Checking,
+  onResult: Follower["onResult"],
+): Promise<void> {
   const { client, validator } = job;
   const parts = { client, validator, options: { signal: context.signal, onWarning: warnOnce(context) } };
   const retries = await findRetries(job, context.signal);
   const lastRetry = new Map(retries.flatMap(({ jobId, tasks }) => tasks.map((task) => [task, jobId])));
-  let results = 0;
+  const results = new Set<number>();
   let cause: unknown;
   for (const retry of [undefined, ...retries]) {
     const take = async (given: ScheduledResult): Promise<void> => {
       const result: Arrival = retry === undefined ? given : renumbered(given, retry);
       if (lastRetry.get(result.index) !== result.retry) return;
       await onResult(result);
-      results++;
+      results.add(result.index);
     };
-    await watchScheduledJob(retry?.job ?? job, { ...parts, onResult: take }).catch((error: unknown) => {
-      if (!hasCode(error, ...ENDINGS)) throw error;
-      cause ??= error;
-    });
+    const onTally = (tally: CheckTally): void => {
+      const tasks = tally.suspects.map((task) => retry?.tasks[task] ?? task);
+      check.onTally?.({ ...tally, suspects: tasks.filter((task) => lastRetry.get(task) === retry?.jobId) });
+    };
+    await watchScheduledJob(retry?.job ?? job, { ...parts, check: { ...check, onTally }, onResult: take }).catch(
+      (error: unknown) => {
+        if (!hasCode(error, ...ENDINGS)) throw error;
+        cause ??= error;
+      },
+    );
   }
-  if (cause !== undefined && results < job.tasks) throw cause;
+  if (cause !== undefined && results.size < job.tasks) throw cause;
 }
 
 interface Waiting {

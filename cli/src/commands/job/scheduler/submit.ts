@@ -3,11 +3,19 @@ import { untilAborted } from "@conun/cli-kit/internal";
 import { type Estimate, failure } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
 import { defaultJobName } from "@conun/sdk/internal/request";
-import { NO_CHECKS, newJobId, requireFittingMachine, ScheduledJob, termsOf } from "@conun/sdk/internal/streams";
+import {
+  type Checking,
+  NO_CHECKS,
+  newJobId,
+  requireFittingMachine,
+  ScheduledJob,
+  termsOf,
+} from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { scheduledPlan } from "../../../lab/plan.ts";
+import { comparisonOf } from "../containers/compare.ts";
 import { shortId } from "../job-id.ts";
 import type { Lab } from "../last-lab.ts";
 import type { JobOptions, WaitingOptions } from "../options.ts";
@@ -48,14 +56,14 @@ export async function prepareScheduled(
   if (found !== undefined) context.out.note("this command was interrupted earlier: resuming its job");
   if (found !== undefined && found.status !== "open") {
     context.out.note(`job ${shortId(found.id)}`);
-    return { ...watched({ ...found, tasks: inputs.count }), store: () => requireUncancelled(found) };
+    return { ...watched({ ...found, tasks: inputs.count }, options), store: () => requireUncancelled(found) };
   }
 
   await checkDestination(order, (earlier ?? order.reused) !== undefined);
   const work = { program, options: { ...scheduledOptions(order), signal: context.signal } };
   await requireFittingMachine(conun.client, work);
   const readers = options.private ? await readersOf(lab, context.signal) : [];
-  const plan = { tasks: inputs.count, budget: options.budget, isChecked: ofJob.check !== 0, readers };
+  const plan = { tasks: inputs.count, budget: options.budget, share: ofJob.check, readers };
   context.out.note(
     scheduledPlan({ ...termsOf(work), isDeterministic: program.traits.isDeterministic, ...plan }, lab.names),
     "plan",
@@ -63,7 +71,8 @@ export async function prepareScheduled(
   const { jobId } = earlier ?? (await store.add({ jobId: newJobId(), stamp }));
   await order.seed?.markUsed();
   await updateRecord(jobId, { seed: String(seed) });
-  return submission(lab, order, jobId);
+  const { compare } = await comparisonOf(jobId, ofJob, context.signal);
+  return submission(lab, order, jobId, compare);
 }
 
 async function readersOf({ conun, names }: Lab, signal: AbortSignal): Promise<NonNullable<Estimate["readers"]>> {
@@ -90,14 +99,25 @@ async function unchanged(
   return undefined;
 }
 
-function submission({ conun, names, validator, program }: Lab, order: JobOrder, id: ResultSource["id"]): Submission {
+function submission(
+  { conun, names, validator, program }: Lab,
+  order: JobOrder,
+  id: ResultSource["id"],
+  compare: Checking["compare"],
+): Submission {
   const { inputs } = order;
   const options: JobOrder["options"] & WaitingOptions = order.options;
   let job: ScheduledJob | undefined;
-  const start = (context: Context, { onStored, onResult }: Follower): ScheduledJob => {
+  const start = (context: Context, { onStored, onResult, takesCorrections }: Follower): ScheduledJob => {
     const chosen = scheduledOptions({ ...order, options: { ...options, seed: order.seed?.value ?? 0n } });
     const name = options.name ?? defaultJobName(program, chosen, options.command);
-    const own = { name, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal: context.signal };
+    const own = {
+      name,
+      compare,
+      allowSecret: options.allowSecret,
+      onWarning: warnOnce(context),
+      signal: context.signal,
+    };
     const parts = { validator, program, client: conun.client, options: { ...chosen, ...own }, onResult };
     job = new ScheduledJob({
       ...parts,
@@ -105,6 +125,7 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
       continues: order.continues,
       isDetachable: true,
       isChecked: options.check !== 0,
+      check: { share: options.check, wait: !takesCorrections },
     });
     job.addAll(inputs.read(), inputs.count);
     job.end();
@@ -129,7 +150,7 @@ function submission({ conun, names, validator, program }: Lab, order: JobOrder, 
       const leaving = new AbortController();
       const signal = AbortSignal.any([context.signal, leaving.signal]);
       // A result that arrives meanwhile must not count as fetched.
-      const started = start({ ...context, signal }, { onResult: () => untilAborted(signal) });
+      const started = start({ ...context, signal }, { onResult: () => untilAborted(signal), takesCorrections: true });
       await started.stored().catch(async (error: unknown) => {
         leaving.abort();
         await Promise.allSettled([started.done, forgetJob(id)]);

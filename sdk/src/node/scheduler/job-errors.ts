@@ -1,4 +1,4 @@
-// What a job's client makes of an early end, and of a scheduler that does not answer.
+// The errors of a job's client: for an early end, and for a scheduler that does not answer.
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
@@ -29,8 +29,8 @@ export function failureOf(outcome: JobOutcome): ConunError | undefined {
   });
 }
 
-/** Events that give a connection up at a refusal, and after an outage that has lasted too long. */
-export function givingUp(onFailure: (error: Error) => void): LinkEvents {
+/** Events that report a failure at a refusal, and after an outage that has lasted too long. */
+export function failOnLostLink(onFailure: (error: Error) => void): LinkEvents {
   let downSince: number | undefined;
   return {
     onOpen() {

@@ -1,0 +1,56 @@
+// The server's part of spot checks: docs/design/scheduler.md. Clients compare the runs, because it cannot read them.
+import { disputeId, type Finding, type RepeatSettings } from "@conun/sdk/internal/scheduler";
+import type { Cluster, Job } from "./cluster.ts";
+import type { StoredResult, TaskRow, TaskSettings } from "./table.ts";
+
+/** The job whose tasks a job of checks repeats. Undefined for any other job. */
+export function checkedJobOf(cluster: Cluster, { row }: Job): Job | undefined {
+  const stored = row.checks === null ? undefined : cluster.table.job(row.user, row.checks);
+  return stored && cluster.load(stored);
+}
+
+/** The task that repeats one of the checked job. Undefined if its input is no longer kept. */
+export function repetitionOf(
+  { table }: Cluster,
+  checked: Job,
+  { position, avoid, replaces }: RepeatSettings,
+): [task: TaskSettings, input: Uint8Array] | undefined {
+  const id = table.keptInputs.taskAt(checked.row.id, position);
+  if (id === undefined) return undefined;
+  const placement = { avoid: [...avoid, ...checked.checkState.faulty], replaces: replaces ? position : null };
+  return [{ ...(table.task(id) as TaskRow), ...placement }, table.input(id)];
+}
+
+/** Puts a result in the place of one of the checked job, unless that output was deleted. */
+export function replaceResult(
+  cluster: Cluster,
+  checked: Job,
+  position: number,
+  result: StoredResult,
+  output: Uint8Array,
+): void {
+  const { table } = cluster;
+  const { row } = checked;
+  if (position < row.freed) return;
+  const added = output.length - table.outputBytes(row.id, position, position + 1);
+  const couldRetry = table.replaceResult(row.id, position, result, output);
+  row.failed += Number(result.mayRetry) - Number(couldRetry);
+  cluster.addBytes(checked, position < row.fetched ? "keptBytes" : "outputBytes", added);
+}
+
+/** Stores a difference, or its decision. A faulty machine loses the tasks that it holds. */
+export function noteFinding(cluster: Cluster, job: Job, finding: Finding): void {
+  const before = job.checkState;
+  const culprit = finding.type === "decided" ? finding.faulty : undefined;
+  const faulty = culprit === undefined ? before.faulty : [...new Set([...before.faulty, culprit])];
+  const others = before.disputes.filter((dispute) => disputeId(dispute) !== disputeId(finding.dispute));
+  const open = finding.type === "found" ? [...others, finding.dispute] : others;
+  // A faulty machine explains every difference in which it takes part.
+  const disputes = open.filter(({ machines }) => !machines.some((machine) => faulty.includes(machine)));
+  const comparison = finding.type === "found" ? finding.comparison : before.comparison;
+  job.checkState = { ...before, comparison, disputes, faulty };
+  cluster.table.saveCheckState(job.row.id, job.checkState);
+  cluster.changedJobs.add(job);
+  if (culprit === undefined) return;
+  for (const task of job.assigned) cluster.apply(task, { type: "release", machine: culprit });
+}
