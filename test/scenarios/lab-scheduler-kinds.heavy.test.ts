@@ -117,6 +117,17 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     expect(await newestJob()).to.include({ tasks: 100 });
   });
 
+  it("has another machine check every result on request, with the user's comparison", async () => {
+    writeFileSync(join(ada.folder, "same.sh"), `echo >> ${join(ada.folder, "compared")}; cmp -s "$1" "$2"\n`);
+    const options = `${lines("all", [1, 2, 3])} --private --check 1 --compare same.sh`;
+    const { out } = await ada.run(shell(options, "read n; echo $((2 * n))"));
+    expect([read("all-out", "2.out"), read("compared")]).to.deep.equal(["6\n", "\n".repeat(3)]);
+    expect(out).to.contain("passed; 3 results checked");
+    const again = await ada.run(`conun job get ${(await newestJob()).jobId} --out all-again --check 1`);
+    expect(again.out).to.contain("passed; 3 results checked");
+    expect(read("compared")).to.have.length(6);
+  });
+
   it("moves a private task with its checkpoint through a pause, a shutdown and a crash", async () => {
     writeFileSync(join(ada.folder, "h"), "1\n");
     const command = `conun job map --image ${image} --lines h --private`;

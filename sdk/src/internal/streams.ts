@@ -1,7 +1,7 @@
 // Like index.ts. It is separate because it loads all that posts and follows jobs.
 
 export { fitProgram } from "../node/files/stage.ts";
-export { asksForChecks, type Checking, type CheckTally, NO_CHECKS } from "../node/scheduler/check-options.ts";
+export { type Checking, type CheckTally, NO_CHECKS } from "../node/scheduler/check-options.ts";
 export { SAMPLE } from "../node/scheduler/check-sample.ts";
 export { honours, isSchedulable, needsOwnChecks, schedulerOf } from "../node/scheduler/eligibility.ts";
 export { requireFittingMachine } from "../node/scheduler/fitting-machine.ts";
