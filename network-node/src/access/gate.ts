@@ -129,7 +129,8 @@ export class Gate {
       if (!(await access.sync())) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
       const directory = await directoryOf(access, searchParams.get("market") ?? undefined);
       const { host, isOpen } = access.scheduler ?? {};
-      return sendJson(response, 200, JSON.stringify({ ...directory, scheduler: isOpen ? "self" : host?.url }));
+      const scheduler = isOpen ? "self" : host?.url;
+      return sendJson(response, 200, JSON.stringify({ ...directory, scheduler, reader: user?.name }));
     }
     if (pathname !== USAGE_PATH) return refuse(response, 404, CODES.request, "there is no such route");
     const month = searchParams.get("month");

@@ -1,6 +1,9 @@
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
 import { askAllowance } from "./allowance.ts";
+import { getDirectory, userWithAccount } from "./directory.ts";
+
+const recorded = new WeakSet<Client>();
 
 /** What an account signs to have its jobs count against an invitation. */
 export const accountStatement = (chainId: number, user: string): string =>
@@ -18,4 +21,20 @@ export async function setUpAccount(client: Client, user: string, signal?: AbortS
   // Any transfer for a job includes the advance.
   await askAllowance(client, { purpose: "job", amount: 1n, signal });
   await Promise.all([askAllowance(client, { purpose: "job", amount: 0n, signature, signal }), tx.topUp?.(0n, signal)]);
+}
+
+/**
+ * Has the client's account recorded as its user's, unless it is already. A lab's machines run only such an account's jobs.
+ *
+ * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`, `CHAIN_UNAVAILABLE`.
+ */
+export async function recordAccount(client: Client, signal: AbortSignal): Promise<void> {
+  if (recorded.has(client)) return;
+  const { signer, address } = signing(client);
+  const { reader, users = [] } = (await getDirectory(client, { signal })) ?? {};
+  if (reader !== undefined && userWithAccount(users, address)?.name !== reader) {
+    const signature = await signer.signMessage(accountStatement(client.chainId, reader));
+    await askAllowance(client, { purpose: "job", amount: 0n, signature, signal });
+  }
+  recorded.add(client);
 }

@@ -47,6 +47,8 @@ export interface Directory {
   readonly stopped?: readonly string[];
   /** The URL of the validator with the lab's scheduler. That one answers `self`, because it may be reached by another address. */
   readonly scheduler?: string | undefined;
+  /** The name of the invitation with which it was read. */
+  readonly reader?: string | undefined;
 }
 
 /** Whether a network is a lab: closed, and with a pool of its own machines. Its messages speak of time, not of money. */

@@ -1,4 +1,5 @@
 import { trapName, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { recordAccount } from "../../access/account-set-up.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
@@ -64,6 +65,7 @@ export class JobCodec {
   /** The description of the job itself. @throws ConunError `POOL_UNFIT` if no machine could read it; StorageError. */
   async describeJob(work: Work): Promise<Uint8Array> {
     const { client, name, isPrivate, signal } = this.#parts;
+    await recordAccount(client, signal);
     if (!isPrivate) return this.describe(work);
     const envelope = await (await encryption()).createJobEnvelope(client, name, await this.describe(work), signal);
     return new Payloads(this.storage).encode({ type: "envelope" }, envelope, signal);
