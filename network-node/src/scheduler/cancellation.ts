@@ -4,8 +4,9 @@ import type { Cluster, Job } from "./cluster.ts";
 import { keepDroppedInputs } from "./kept-outputs.ts";
 
 /** Stops a job's running tasks, and drops the others. */
-export function cancel(cluster: Cluster, job: Job): void {
+export function cancel(cluster: Cluster, job: Job, isByAdministrator = false): void {
   if (hasEnded(job.row)) return;
+  if (isByAdministrator) job.row.isStoppedByAdministrator = 1;
   cluster.setStatus(job, "cancelled");
   for (const task of job.assigned) {
     for (const machine of task.state.machines) cluster.apply(task, { type: "release", machine });
@@ -15,9 +16,10 @@ export function cancel(cluster: Cluster, job: Job): void {
 }
 
 /** Starts no further task of a job, and lets the running ones finish. */
-export function close(cluster: Cluster, job: Job): void {
+export function close(cluster: Cluster, job: Job, isByAdministrator = false): void {
   const hasStartedAll = job.row.status === "complete" && job.next === undefined;
   if (hasEnded(job.row) || hasStartedAll) return;
+  if (isByAdministrator) job.row.isStoppedByAdministrator = 1;
   cluster.setStatus(job, "closing");
   cluster.findNext(job);
 }

@@ -95,7 +95,8 @@ export class Clients {
     }
     if (!hasEnded(row) || watcher.confirmed < row.results) return;
     const ending = { isCancelled: row.status === "cancelled", isOverBudget: row.isOverBudget === 1 };
-    cluster.send(peer, { type: "ended", job: row.name, ...ending, results: row.results });
+    const isByAdministrator = row.isStoppedByAdministrator === 1;
+    cluster.send(peer, { type: "ended", job: row.name, ...ending, isByAdministrator, results: row.results });
     this.#detach(peer, row.name);
   }
 

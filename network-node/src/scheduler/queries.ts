@@ -93,7 +93,7 @@ function change(query: Query): Answer {
   if (action === "share" && jobs.some(({ isPrivate }) => isPrivate)) {
     return { status: 409, code: CODES.rejected, message: "a private job cannot be shared" };
   }
-  const isSaved = server.carryOut({ jobs, action });
+  const isSaved = server.carryOut({ jobs, action, isByAdministrator: caller?.name !== user });
   if (!isSaved) return UNSAVED;
   return { body: read().map((row) => summaryOf(row, query)) };
 }

@@ -17,6 +17,8 @@ export interface Order {
   /** As the table has them now. */
   readonly jobs: readonly JobRow[];
   readonly action: keyof typeof ACTIONS | Finding;
+  /** Whether it comes from the administrator in place of the jobs' user. */
+  readonly isByAdministrator?: boolean;
 }
 
 /** A message that is valid for its peer's role, the end of a connection, or an order. */
@@ -74,10 +76,10 @@ export class Scheduler {
     return job && waitReasonOf(this.#cluster, job);
   }
 
-  #carryOut({ jobs, action }: Order): void {
+  #carryOut({ jobs, action, isByAdministrator }: Order): void {
     const cluster = this.#cluster;
     for (const job of jobs.map((row) => cluster.load(row))) {
-      if (typeof action === "string") ACTIONS[action](cluster, job);
+      if (typeof action === "string") ACTIONS[action](cluster, job, isByAdministrator);
       else noteFinding(cluster, job, action);
     }
   }

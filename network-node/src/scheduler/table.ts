@@ -22,6 +22,7 @@ export interface JobRow {
   /** The most thread-microseconds that it may cost, and whether it was cancelled for that. */
   budget: number | null;
   isOverBudget: 0 | 1;
+  isStoppedByAdministrator: 0 | 1;
   status: JobStatus;
   tasks: number;
   results: number;
@@ -82,7 +83,7 @@ const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tas
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
   is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared, check_state AS checkState,
-  check_micros AS checkMicros FROM jobs`;
+  check_micros AS checkMicros, is_stopped_by_administrator AS isStoppedByAdministrator FROM jobs`;
 const RESULTS = `SELECT position, "index", code, micros, machine, is_corrected AS isCorrected, bytes FROM results`;
 const IDS_PER_MS = 1_000;
 const UNFINISHED = "FROM tasks WHERE job = ? AND status != 'finished'";
@@ -160,11 +161,11 @@ export class TaskTable {
   saveJob(row: JobRow): void {
     const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
       input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ?,
-      budget = ?, is_over_budget = ?, check_micros = ? WHERE id = ?`;
+      budget = ?, is_over_budget = ?, check_micros = ?, is_stopped_by_administrator = ? WHERE id = ?`;
     const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros];
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
     const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget, row.checkMicros];
-    this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.id);
+    this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.isStoppedByAdministrator, row.id);
   }
 
   share(job: number): void {

@@ -25,7 +25,9 @@ interface WatchedJob {
   readonly user: string;
 }
 
-export type JobOutcome = { readonly isCancelled: boolean } | { readonly refusal: string; readonly code: RefusalCode };
+export type JobOutcome =
+  | { readonly isCancelled: boolean; readonly isByAdministrator?: true }
+  | { readonly refusal: string; readonly code: RefusalCode };
 
 export type JobSessionOptions = (OwnJob | WatchedJob) & {
   readonly name: string;
@@ -176,7 +178,8 @@ export class JobSession {
     if (message.type === "refused") return { refusal: message.message, code: message.code };
     const missed = this.#missed + message.results - this.#fetched;
     if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
-    if (missed === 0) return { isCancelled: message.isCancelled };
+    const { isCancelled, isByAdministrator } = message;
+    if (missed === 0) return { isCancelled, ...(isByAdministrator && { isByAdministrator }) };
     const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched or freed earlier.`;
     return { refusal, code: "JOB_UNKNOWN" };
   }

@@ -197,7 +197,13 @@ export type ToClient = { readonly job: string } & (
       readonly detail: string | undefined;
       readonly index: number | undefined;
     }
-  | { readonly type: "ended"; readonly isCancelled: boolean; readonly isOverBudget: boolean; readonly results: number }
+  | {
+      readonly type: "ended";
+      readonly isCancelled: boolean;
+      readonly isOverBudget: boolean;
+      readonly isByAdministrator: boolean;
+      readonly results: number;
+    }
   | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }
 );
 

@@ -24,7 +24,8 @@ export function failureOf(outcome: JobOutcome): ConunError | undefined {
     return failure(outcome.code, shortLine(outcome.refusal, MAX_DETAIL), hint === undefined ? {} : { hint });
   }
   if (!outcome.isCancelled) return undefined;
-  return failure("NO_MATCH", "The job was cancelled before all its tasks had a result.", {
+  const by = outcome.isByAdministrator ? " by the network's administrator" : "";
+  return failure("NO_MATCH", `The job was cancelled${by} before all its tasks had a result.`, {
     hint: "If they are still wanted, repeat the command. With the same --out, it computes only the missing results.",
   });
 }
