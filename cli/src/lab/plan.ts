@@ -1,5 +1,7 @@
 /** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
 import { duration } from "@conun/cli-kit/internal";
+import { weiOfThreadMicros } from "@conun/sdk/internal";
+import { billedThreadsOf } from "@conun/sdk/internal/scheduler";
 import type { Names } from "@conun/sdk/internal/status";
 import { SAMPLE, type TaskTerms } from "@conun/sdk/internal/streams";
 import { decodeExtension } from "@conun/sdk/protocol";
@@ -52,17 +54,24 @@ interface ScheduledPlan extends TaskTerms, Pick<PoolPlan, "isDeterministic" | "r
 
 /** The plan of a job that the lab's scheduler runs. */
 export function scheduledPlan(plan: ScheduledPlan, names: Names): string {
-  const { tasks, resources, memoryBytes, outputBytes, storesFiles, budget } = plan;
+  const { tasks, resources, memoryBytes, outputBytes, storesFiles } = plan;
   const space = spaceText(memoryBytes, storesFiles ? undefined : outputBytes);
   const readers = readersText(plan, names);
   return pairs([
     ["tasks", `${tasks.toLocaleString("en")}, for pool ${names.pool(names.directory?.pool?.id ?? 0)}`],
     ["limits", `${space} per task, for at most ${duration(resources.seconds)}`],
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
-    ["quota", `${budget === undefined ? "" : `${usageText(budget, "up to")}; `}only the time used counts`],
+    ["quota", `${usageText(mostUsage(plan), "up to")}; only the time used counts`],
     ["checks", sampleText(plan)],
     ["data", readers === undefined ? scheduledDataText(false) : `private; only you and ${readers} can read it`],
   ]);
+}
+
+/** The wei that the tasks and their planned checks use if each reaches its time limit, within the budget. */
+function mostUsage({ tasks, share, resources, budget }: ScheduledPlan): bigint {
+  const checks = share === undefined ? Math.floor(tasks / SAMPLE.tasks) : Math.ceil(share * tasks);
+  const most = BigInt(tasks + checks) * weiOfThreadMicros(billedThreadsOf(resources) * resources.seconds * 1e6);
+  return budget !== undefined && budget < most ? budget : most;
 }
 
 function sampleText({ tasks, share }: ScheduledPlan): string {
