@@ -228,7 +228,7 @@ export function createProgram(
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
   job
-    .command("share", { hidden: true })
+    .command("share")
     .description("let every user of the lab read a job's results and logs; this cannot be undone")
     .argument("<job>", JOB)
     .action(act(async () => (await import("./commands/job/scheduler/share.ts")).shareCommand));
