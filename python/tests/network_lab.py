@@ -1,12 +1,13 @@
-"""An executor in a trusted lab. network_streams.py has the slow cases."""
+"""A map and an executor in a trusted lab. network_scheduler.py has the slow cases."""
 
 from jobs import WithJobs, executor
 
+import conun
 from conun import resident
 
 
-class OneStream(WithJobs):
-    def test_dependent_calls_share_one_command(self):
+class Scheduled(WithJobs):
+    def test_dependent_calls_share_one_command_and_one_job(self):
         def scaled(x):
             return scale // x
 
@@ -19,4 +20,13 @@ class OneStream(WithJobs):
             self.assertEqual(list(pool.map(scaled, [1, 2, 4])), [32, 16, 8])
             self.assertIsInstance(pool.submit(scaled, 0).exception(), ZeroDivisionError)
         self.assertEqual([(one["tasks"], one["pid"]) for one in self.commands], [(1, process.pid)])
-        self.assertGreater(len(pool.jobs), 1)
+        self.assertEqual(len(pool.jobs), 1)
+
+    def test_each_item_of_a_map_has_a_fresh_state(self):
+        def remember(number):
+            seen.append(number)
+            return seen
+
+        seen = []
+        results = conun.map(remember, range(6), native=True, progress=False)
+        self.assertEqual(list(results), [[number] for number in range(6)])

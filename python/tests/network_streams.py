@@ -24,13 +24,6 @@ class Streams(WithJobs):
                 self.assertEqual(Parallel()(map(delayed(total), counts)), list(map(total, counts)))
         self.assertEqual(len(self.commands), 1)
 
-    def test_an_appended_call_with_a_secret_fails_alone(self):
-        with executor() as pool:
-            self.assertEqual(pool.submit(len, "a").result(), 1)
-            self.assertRaisesRegex(conun.ConunError, "The call holds", pool.submit(len, "ghp_" + "a1" * 18).result)
-            self.assertEqual(pool.submit(len, "abc").result(), 3)
-        self.assertEqual(len(self.commands), 1)
-
     def test_another_program_gets_the_rest_of_the_budget_and_calls_share_a_generator(self):
         def draw(generator):
             return generator.random()

@@ -47,7 +47,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/python": [scenario("python-installed"), scenario("python")],
   "guides/python-packages": [scenario("python-numpy")],
   "guides/scripting": ["cli/test/local.test.ts"],
-  "guides/snakemake": ["test/scenarios/snakemake-tutorial.heavy.test.ts"],
+  "guides/snakemake": ["test/guides/lab.heavy.test.ts"],
   "guides/solidity": [scenario("packages")],
   "guides/subgraph": ["subgraph/test/network.test.ts"],
   "guides/token": ["cli/test/economy.test.ts"],

@@ -39,7 +39,9 @@ export async function startDesktop(lab: Lab, name: string): Promise<Program> {
   return lab.desktop(name, await lab.invite(`${name} --worker --machines 1`), { env });
 }
 
-export const postedBy = (snakemake: Program): string[] => snakemake.log.match(/(?<=is CONUN job )0x\w+/g) ?? [];
+/** The CONUN job of each Snakemake job. */
+export const postedBy = (snakemake: Program): string[] =>
+  snakemake.log.match(/(?<=is (task \d+ of )?CONUN job )0x\w+/g) ?? [];
 
 /** Waits until a task of the workflow has logged a text, and returns its job. */
 export async function jobThatLogs(laptop: Computer, snakemake: Program, text: string): Promise<string> {

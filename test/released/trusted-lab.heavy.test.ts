@@ -1,5 +1,5 @@
 // One story, in order: the tests that only read come before those that start the desktop.
-import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -82,6 +82,24 @@ for (const { commit, path, facts } of fixturesWith<TrustedLabFacts>("trustedLab"
       appendFileSync(join(laptop.folder, "counts.txt"), "3000\n");
       expect(await conun(laptop, ...MAP_COUNTS)).to.include({ tasks: 4, reused: 3 });
       expect(textAt("counts", "3.out")).to.equal("430\n");
+    });
+
+    it("runs a new job on the scheduler, lists it beside the old ones, and adds it to the usage", async () => {
+      const usage = async () => (await conun(laptop, "network", "usage", "--month", facts.month)).users[0];
+      writeFileSync(join(laptop.folder, "finished.txt"), "three\n");
+      const before = await usage();
+      const { jobId, spent } = await conun(laptop, ...mapImage("finished"), "--out", "new");
+      const after = await usage();
+      expect(after).to.include({ jobs: before.jobs + 1, computeQuota: before.computeQuota });
+      expect(Number(BigInt(after.computeUsed) - BigInt(before.computeUsed))).to.be.closeTo(Number(spent), 1);
+
+      // Only the scheduler's jobs can be shared.
+      await conun(laptop, "job", "share", jobId);
+      const listed = (await conun(laptop, "job", "list")).jobs.map((job) => job.jobId);
+      expect([listed[0], listed.at(-1)]).to.deep.equal([jobId, jobs.counts]);
+      await conun(laptop, "job", "get", jobId, "--out", "new-again");
+      await conun(laptop, "job", "get", jobs.finished, "--out", "old-again");
+      expect([textAt("new-again", "0.out"), textAt("old-again", "0.out")]).to.deep.equal(["three", "one"]);
     });
   });
 }

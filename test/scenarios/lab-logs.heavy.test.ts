@@ -32,16 +32,13 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
 
   it("keep both ends of a flood, and count no file cache as memory", async () => {
     const script = `echo first >&2; head -c 50000000 /dev/zero | tr '\\0' x >&2; echo last >&2
-      head -c 200000000 /dev/zero > /tmp/cached; head -c 40000000 /dev/zero > /dev/shm/held; sleep 1
-      cat /proc/sys/kernel/random/uuid > /out/tool.log`;
-    const { out, log } = await laptop.run(map("--check 1 --compare-ignore *.log --compare-ignore other", script));
-    const { jobId } = JSON.parse(out);
-    expect(out + log).to.contain("*.log,other were not compared");
+      head -c 200000000 /dev/zero > /tmp/cached; head -c 40000000 /dev/zero > /dev/shm/held; sleep 1`;
+    const { jobId } = JSON.parse((await laptop.run(map("--name flood", script))).out);
     const logs = await laptop.run(`conun job logs ${jobId} 0`);
     expect(logs.out)
-      .to.match(/^first\n[x\nlast]*\n\[0.2 check] first\n/)
+      .to.match(/^first\n[x\nlast]*$/)
       .and.match(/x\n?l\n?a\n?s\n?t\n/);
-    expect(logs.out.length).to.be.below(2 * 2 ** 20);
+    expect(logs.out.length).to.be.below(2 ** 20);
     expect(logs.log).to.match(/bytes are left out\ntask 0 succeeded after .* s, peak memory [345]\d MiB, on pc\d/);
   });
 
@@ -56,11 +53,10 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
     await until("a line shows", () => ticks().length > 0, { context });
     const shown = async (line) => (await laptop.run(`conun ${line}`)).out;
     const explained = await shown(`job explain ${jobId} 0`);
-    const [, machine] = /leased by +(pc\d) \(busy\)/.exec(explained) ?? expect.fail(explained);
+    const [, machine] = /machine +(pc\d)/.exec(explained) ?? expect.fail(explained);
     expect(await shown("status")).to.match(new RegExp(`0/1 +1 +0 +${machine}`));
-    expect(await shown(`job describe ${jobId}`)).to.match(new RegExp(`1 running\nleased batches +1 on ${machine}`));
+    expect(await shown(`job describe ${jobId}`)).to.match(new RegExp(`1 running\nmachines +1 on ${machine}`));
     expect(await shown("job list")).to.contain("running");
-    expect((await lab.computer(machine).run("conun-worker status")).out).to.contain("has finished 1 batch");
 
     await lab.validator.end("SIGKILL");
     const failed = (worker, i) => worker.log.slice(marks[i]).includes("task logs could not be uploaded");
@@ -70,12 +66,11 @@ describeWithEngines("the logs of a trusted lab's jobs", () => {
     await until("more lines show", () => ticks().length > before + 3, { context });
 
     await holder.end("SIGKILL");
-    // A long outage makes the worker claim its batch, which then moves by a backup job.
-    await until("the next run's log shows", () => /\[0\.2( backup)?] tick 1/.test(follower.out), {
+    await until("the next run's log shows", () => follower.out.includes("[0.2] tick 1"), {
       seconds: 300,
       context,
     });
-    expect((await lab.server.run(`conun job cancel ${jobId} --yes`)).log).to.not.contain("did not stop");
+    await lab.server.run(`conun job cancel ${jobId} --now --yes`);
     expect(await follower.ended, follower.log).to.equal(0);
     expect(ticks()).to.eql(ticks().map((_, i) => `tick ${i + 1}`));
     expect((await laptop.run(`conun job logs ${jobId} 0`)).out.match(/^tick \d+$/gm)).to.eql(ticks());

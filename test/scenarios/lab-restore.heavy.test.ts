@@ -67,7 +67,7 @@ describeSnakemake(
       for (const program of [command, python, snakemake]) {
         expect(await program.ended, program.log).not.to.equal(0);
         expect(program.log)
-          .to.contain("no longer exists")
+          .to.contain("restored from a backup")
           .and.not.match(/still running|keeps running|still be open|To stop the job/);
       }
       await desktop.run("conun-worker resume");

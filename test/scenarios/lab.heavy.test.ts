@@ -100,7 +100,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expectOn(LAB, LOGIN, login.log + login.out);
     await untilShown(lab.server, LAB, "conun status");
     const job = await countBytes(laptop);
-    expect(job).to.contain("for pool lab").and.contain("readable by lab members");
+    expect(job).to.contain("for pool lab").and.contain("readable only by the job's user");
     expect(job).to.contain("no result, because the lab's machines are trusted").and.not.contain("were not checked");
     expect(job).to.match(/may differ .* last digits of floating-point results/);
     // Rows, sentences and warnings. The other lines stand for the progress bar, and depend on the machine's speed.
@@ -122,8 +122,6 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const job = await until("the first job is done", finished);
     const desktop = lab.computer("desktop");
     await untilShown(lab.server, LAB, "conun network usage", {
-      "30,848": /(?<=^student +active +1 +)30,8\d\d/gm,
-      "94 B": /\d+ B(?= +\d{4}-)/g,
       "0.0003031": /(?<=^student .* never +)\S+/gm,
     });
     await untilShown(desktop, MONITORING, "conun-worker status", { "process 31289": /process \d+/g });
@@ -131,9 +129,9 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await untilShown(lab.server, MAINTENANCE, "conun network status", {
       "ZZ 60 0 1.17.12 0.39.0": /ZZ +\d+ +0 +\S+ +\S+/g,
     });
+    expect(await said(laptop, `conun job describe ${job}`)).to.match(/used +less than 0.01 thread-hours/);
+    expect(await said(laptop, `conun job explain ${job} 0`)).to.match(new RegExp(`machine +${machine}`));
     for (const [computer, line, plain, detail] of [
-      [laptop, `conun job describe ${job}`, /used +less than 0.01 thread-hours/, /funded +[\d.]+ CON/],
-      [laptop, `conun job explain ${job} 0`, `${machine} took the task`, /time +gas +transaction/],
       [desktop, "conun-worker status", /containers +on/, /stake +.* CON/],
       [desktop, "conun-worker doctor", /account: ready/, /stake: .* CON/],
     ]) {
@@ -145,13 +143,13 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(await said(laptop, `conun job get ${job} --revealed --out unchecked`)).to.match(/checked +no result/);
     expect(await said(desktop, "conun-worker pause 1s")).to.contain("Tasks are paused");
     const described = JSON.parse((await laptop.run(`conun job describe ${job} --output json`)).out);
-    expect(described).to.include.keys("funded", "spent", "guarantee");
+    expect(described).to.include.keys("spent", "guarantee");
 
     await lab.server.run("conun network quota student --compute 0.02h");
     const refusal = await said(laptop, `conun job map --image ${image} --lines - -- cat`);
-    expect(refusal).to.match(/QUOTA_EXCEEDED: This needs [\d.]+ thread-hours, .* quota of 0.02 thread-hours/);
+    expect(refusal).to.match(/QUOTA_EXCEEDED: A task may use 4 thread-hours, .* your quota/);
     await lab.server.run("conun network quota student --compute 5000h");
-    expect(await said(laptop, "conun network usage")).to.match(/student +active +1 +[\d,]+ of 5,000 /);
+    expect(await said(laptop, "conun network usage")).to.match(/student +active +\d +[\d,]+ of 5,000 /);
   });
 
   it("serves the administrator on the server without an invitation, and can be started again", async () => {
@@ -159,7 +157,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(again.out).to.contain("already running").and.not.contain("/invite/");
     expect(await countBytes(lab.server, "--private")).to.contain(`only you and ${machine} can read it`);
     const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
-    expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
+    expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active /s);
   });
 
   it("trusts its machines until the administrator undoes that, which a repeated start respects", async () => {
@@ -180,14 +178,15 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await page.goto(/https:\S+\/invite\/[\w-]+/.exec(lab.validator.out)?.[0] ?? "");
     await page.getByRole("table", { name: "Machines" }).getByText(machine, { exact: true }).waitFor();
     await page.getByRole("row", { name: /^student (< )?0\.\d+ / }).waitFor();
-    await page.getByRole("listitem").filter({ hasText: "student" }).getByRole("button", { name: "Logs" }).click();
+    const firstJob = page.getByRole("listitem").filter({ hasText: "student" }).last();
+    await firstJob.getByRole("button", { name: "Logs" }).click();
     await page.getByText(`${machine} · succeeded`).waitFor();
   });
 
-  it("runs the dependent calls of a Python executor in one task stream", async () => {
+  it("runs a Python map, and the dependent calls of an executor as one job", async () => {
     const args = ["-m", "unittest", "discover", at("python/tests"), "network_lab.py"];
     const { log } = await succeeded(startPython(laptop, laptop.folder, args));
-    expect(log).to.contain("Ran 1 test");
+    expect(log).to.contain("Ran 2 tests");
     expect(log)
       .to.match(/conun: 9 results .*, using .* thread-hours/)
       .and.not.match(MARKET);
@@ -208,10 +207,10 @@ describeWithEngines("a lab that follows its page of the manual", () => {
   it("lets the administrator drain a machine and stop a user's job, whose command says so", async () => {
     const waiting = laptop.start(`conun job map --image ${image} --lines - -- sleep 3000`, { input: "1" });
     const job = await until("the job", () => /job (0x[\da-f]{8})/.exec(waiting.log)?.[1]);
-    await until("its lease", async () => (await laptop.run(`conun job explain ${job} 0`)).out.includes("leased by"));
+    await until("its task runs", async () => /^machine /m.test((await laptop.run(`conun job explain ${job} 0`)).out));
     expectOn(CLOSED, "conun network drain", (await lab.server.run(`conun network drain ${machine}`)).out);
-    const stopped = await lab.server.run(`conun job cancel ${job} --yes --output json`);
-    expect(JSON.parse(stopped.out)).to.include({ user: "student", unstopped: 0 });
+    const stopped = await lab.server.run(`conun job cancel ${job} --now --yes --output json`);
+    expect(JSON.parse(stopped.out)).to.include({ user: "student", running: 0 });
     expect(await waiting.ended).not.to.equal(0);
     expect(waiting.log).to.contain("cancelled by the network's administrator");
     const status = (await laptop.run("conun status")).out;

@@ -76,8 +76,7 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
   let validator: Program;
   let folder: string;
   const read = (name: string): Buffer => readFileSync(join(folder, name));
-  const jobsOf = ({ log }: Program): string[] => log.match(/(?<=is task \d+ of CONUN job )0x\w+/g) ?? [];
-  const untilSubmitted = (run: Program) => until("a task", () => jobsOf(run)[0], { context: () => run.log });
+  const untilSubmitted = (run: Program) => until("a task", () => postedBy(run)[0], { context: () => run.log });
 
   function snakemake(rules: string, ...flags: string[]): Promise<Program> {
     writeFileSync(join(folder, "Snakefile"), rules);
@@ -112,8 +111,8 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     const run = await succeeded(snakemake(MIXED));
     expect(read("joined").equals(Buffer.concat([read("small.in"), read("large.in")]))).to.equal(true);
     expect(`${read("threads")}${read("small.log")}`).to.equal("2\nnoted\n");
-    expect(new Set(jobsOf(run)).size).to.equal(1);
-    expect(rowOf(jobsOf(run)[0])).to.include({ status: "finished", tasks: 3 });
+    expect(new Set(postedBy(run)).size).to.equal(1);
+    expect(rowOf(postedBy(run)[0])).to.include({ status: "finished", tasks: 3 });
   });
 
   it("fails only the steps that fail or cannot start, and says why", async () => {
@@ -136,11 +135,21 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     await until("the job is cancelled", () => rowOf(name).status === "cancelled");
   });
 
+  it("ends the run when its job is cancelled, in spite of retries", async () => {
+    const run = await snakemake(sleeping(600), "--retries", "2", "--keep-going");
+    const name = await untilSubmitted(run);
+    await until("the server has the task", () => rowOf(name)?.tasks === 1);
+    await laptop.run(`conun job cancel ${name} --now --yes`);
+    expect(await run.ended).to.equal(1);
+    expect(run.log).to.contain("was cancelled");
+    expect(postedBy(run)).to.have.length(1);
+  });
+
   it("ends a step that has used its budget", async () => {
     const run = await snakemake(sleeping(600), "--conun-budget=0.0002", "first");
     expect(await run.ended).to.equal(1);
     expect(run.log).to.contain("exceeded its time limit");
-    expect([postedBy(run).length, jobsOf(run).length]).to.deep.equal([0, 1]);
+    expect(rowOf(postedBy(run)[0])).to.include({ tasks: 1 });
   });
 
   it("goes on after a restart of the server", async () => {

@@ -69,30 +69,3 @@ describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "p
     for (let n = 0; n < 8; n++) expect(read(`number${n}`)).to.equal(`${n}\n`);
   });
 });
-
-describeSnakemake(
-  "Snakemake's executor, in a trusted lab",
-  ["pc1"],
-  (newWorkspace) => {
-    it("ends the run when its stream is cancelled by the id of a finished job", async () => {
-      const { laptop, start, read } = newWorkspace();
-      const snakefile = `
-      rule endless:
-        input: "first"
-        output: "never"
-        shell: "sleep 86400"
-      rule first:
-        output: "first"
-        shell: "echo done > {output}"`;
-      const snakemake = await start(snakefile, "--retries", "2", "--keep-going");
-      const waiting = { seconds: 600, context: () => snakemake.log };
-      await until("both jobs are posted", () => postedBy(snakemake).length === 2, waiting);
-      await laptop.run(`conun job cancel ${postedBy(snakemake)[0]} --now --yes`);
-      expect(await snakemake.ended).to.equal(1);
-      expect(snakemake.log).to.contain("was cancelled with `conun job cancel`");
-      expect(postedBy(snakemake)).to.have.length(2);
-      expect(read("first")).to.equal("done\n");
-    });
-  },
-  "conun network start lab --closed --trusted",
-);

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
 import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
 import { testImage } from "../../../test/lib/podman.ts";
-import { type Program, start } from "../../../test/lib/process.ts";
+import type { Program } from "../../../test/lib/process.ts";
 import { barriers } from "../lib/axe.ts";
 import { expectDraining, expectInvitations, expectLoadCharts } from "../lib/lab-machines.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
@@ -281,33 +281,6 @@ describeWithEngines("the web app of a lab", () => {
       /state +closed; all its tasks are done/,
     );
     await adasPage.goto("about:blank");
-  });
-
-  it("shows a trusted lab's task stream as one job with its failures, and stops it", async () => {
-    await lab.server.run("conun network trust");
-    const inputs = ["fine", "exit", "fine", "exit", "long"];
-    const program = start("app/test/lib/stream.ts", [mixed, ...inputs], {
-      name: "stream",
-      folder: ada.folder,
-      env: ada.env,
-    });
-    opened.defer(async () => void (await program.end()));
-    await openJob(page, /search.*2 of 5 succeeded · 2 failed \(exit code 3\) · 1 running/);
-    await page.locator(".job-failures > li").nth(1).getByText(MARKUP).waitFor();
-    await page.locator(".job-timeline").getByText("failed 2").waitFor();
-    const failure = page.locator(".job-failures button").last();
-    const title = await failure.textContent();
-    await failure.click();
-    await page.getByRole("dialog").getByText("search ·").waitFor();
-    await page.getByRole("dialog").getByRole("log", { name: title }).waitFor();
-    await page.keyboard.press("Escape");
-    await expectLabPage(page);
-    await press("Stop job", page);
-    await page.getByText("The program that sends these tasks gets an error.").waitFor();
-    await press("Stop job", page);
-    expect(await program.ended).to.equal(1);
-    expect(program.log).to.contain("in the web app");
-    await page.getByRole("link", { name: "Status" }).click();
   });
 
   it("marks its data as old while the server is down, and recovers", async () => {

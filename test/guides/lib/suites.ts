@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { TEST_DEV } from "../../lib/dev-network.ts";
 import { Computer, startLab } from "../../lib/lab.ts";
 import { startDesktop } from "../../lib/snakemake.ts";
-import { type Network, type Reader, runExample } from "./example.ts";
+import { type Network, runExample } from "./example.ts";
 
-const START: Readonly<Record<Network, (opened: AsyncDisposableStack) => Promise<Reader>>> = {
+const START: Readonly<Record<Network, (opened: AsyncDisposableStack) => Promise<Computer>>> = {
   async local(opened) {
     const folder = mkdtempSync(join(tmpdir(), "conun-guides-"));
     opened.defer(() => rmSync(folder, { recursive: true, force: true }));
@@ -23,16 +23,25 @@ const START: Readonly<Record<Network, (opened: AsyncDisposableStack) => Promise<
   },
 };
 
-/** The pages share the network, so one that lists jobs must omit the others'. */
-export function describeExamples(network: Network, pages: readonly string[]): void {
+/**
+ * The pages share the network, so one that lists jobs must omit the others'.
+ *
+ * @param more Further tests on the same network, by their titles.
+ */
+export function describeExamples(
+  network: Network,
+  pages: readonly string[],
+  more: Readonly<Record<string, (reader: Computer) => Promise<void>>> = {},
+): void {
   describe(`the manual's examples on the network "${network}"`, function () {
     this.timeout(600_000);
     const opened = new AsyncDisposableStack();
-    let reader: Reader;
+    let reader: Computer;
     before(async () => {
       reader = await START[network](opened);
     });
     after(() => opened.disposeAsync());
     for (const page of pages) it(page, () => runExample(page, network, reader));
+    for (const [title, test] of Object.entries(more)) it(title, () => test(reader));
   });
 }
