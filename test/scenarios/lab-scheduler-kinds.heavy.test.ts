@@ -3,11 +3,13 @@ import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { program } from "../../vm/test/lib/programs.ts";
 import { type Computer, type Lab, startLab } from "../lib/lab.ts";
-import { joinDesktops, moveTraining } from "../lib/moving-training.ts";
+import { joinDesktops, moveTraining, storedCopies } from "../lib/moving-training.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
 import { startPython, succeeded } from "../lib/snakemake.ts";
+import { until } from "../lib/until.ts";
 
 const SQUARE = `import sys
 number = int(input())
@@ -28,6 +30,17 @@ with conun.Executor(progress=False) as pool:
 
 const TRAINING = `read step < /checkpoint/step || step=0; echo "starting at $step" >&2
 while [ ! -e /tmp/last ]; do sleep 1; step=$((step + 1)); echo $step > /checkpoint/step; done; echo trained`;
+
+/** It takes some seconds. The compiler removes most of its steps, so that they fill many segments. */
+const LONG = program(`(func (export "_start") (local $turn i64) (local $value i64)
+  (loop $again
+    ${"(local.set $turn (i64.add (local.get $turn) (i64.const 0)))".repeat(100)}
+    (local.set $value (i64.add (i64.mul (local.get $value) (i64.const 6364136223846793005)) (i64.const 1)))
+    (local.set $turn (i64.add (local.get $turn) (i64.const 1)))
+    (br_if $again (i64.lt_u (local.get $turn) (i64.const 8000000000))))
+  (i64.store (i32.const 72) (local.get $value))
+  (i64.store (i32.const 64) (local.get $turn))
+  (call $write (i32.const 1) (i32.const 64) (i32.const 8)))`);
 
 describeWithEngines("each kind of job in a lab with a scheduler", function () {
   this.timeout(900_000);
@@ -64,6 +77,21 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     const job = await newestJob();
     expect(job).to.include({ tasks: 11, failed: 2 });
     expect((await ada.run(`conun job logs ${job.jobId} 0`)).out).to.contain("thinking of 10");
+  });
+
+  it("moves a long WebAssembly task with its checkpoint, and limits it only by its budget", async () => {
+    writeFileSync(join(ada.folder, "long.wasm"), LONG);
+    const posted = await ada.run(`conun job map long.wasm ${lines("long", [1])} --budget 5 --yes --no-wait`);
+    expect(posted.log).to.match(/for at most 1\d(\.\d)? h/);
+    const isSaving = (name) => globSync("data/**/snapshots/*", { cwd: lab.computer(name).folder }).length > 0;
+    const first = await until("a snapshot is made", () => [...workers.keys()].find(isSaving), { seconds: 120 });
+    await lab.computer(first).run("conun-worker pause");
+    const { jobId } = await newestJob();
+    await ada.run(`conun job get ${jobId} --out long-out`);
+    await lab.computer(first).run("conun-worker resume");
+    expect(readFileSync(join(ada.folder, "long-out", "0.out")).readBigUInt64LE()).to.equal(8_000_000_000n);
+    expect((await ada.run(`conun job logs ${jobId} 0`)).out).to.contain("resumes from the checkpoint");
+    await until("its copies are freed", () => storedCopies(lab).length === 0);
   });
 
   it("refuses WebAssembly whose result follows the date, before any task", async () => {

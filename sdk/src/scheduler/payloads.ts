@@ -43,6 +43,8 @@ const HEADS = {
         secret: z.object({ key: hex(64), size }),
         pages: count,
         steps: count.optional(),
+        /** Whether its tasks save checkpoints from their start. */
+        isLong: z.boolean().optional(),
       })
       .optional(),
   }),

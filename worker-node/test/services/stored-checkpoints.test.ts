@@ -3,8 +3,10 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { addPoolMember, con, createPool, setWorkerProfile } from "@conun/sdk";
 import { checkpointService } from "@conun/sdk/internal/node";
+import { inputRegion, TrapReason } from "@conun/vm";
+import { resumable } from "@conun/vm/internal";
+import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
 import { pino } from "pino";
@@ -12,34 +14,29 @@ import { entryOf } from "../../../sdk/src/node/containers/checkpoints/copy-file.
 import { listFolder } from "../../../sdk/src/node/containers/checkpoints/listing.ts";
 import { TaskCheckpoint } from "../../../sdk/src/node/containers/checkpoints/task-checkpoint.ts";
 import { OutputSpool } from "../../../sdk/src/node/containers/output-spool.ts";
-import { FundedGroup } from "../../../storage-node/test/funded-group.ts";
-import { JOB } from "../../../test/lib/long-runs.ts";
-import { echo } from "../../../vm/test/lib/programs.ts";
+import { mixer, mixerInput } from "../../../test/lib/programs.ts";
+import { PoolRuntime } from "../../src/runtime/pool-runtime.ts";
 import { StoredCheckpoint } from "../../src/services/checkpoints/stored-checkpoint.ts";
+import { UNLIMITED_STEPS } from "../../src/services/scheduler/sandboxed-run.ts";
+import { SegmentedRun } from "../../src/services/scheduler/segmented-run.ts";
+import { CheckpointStorage } from "../lib/checkpoint-storage.ts";
 
 const MIB = 2 ** 20;
 
 describe("checkpoints in a storage service", function () {
   this.timeout(120_000);
-  const site = new FundedGroup();
   const { signal } = new AbortController();
   let folder: string;
-  let member: Awaited<ReturnType<FundedGroup["start"]>>[number];
-  let job: { id: string; hint: string; postedBlock: number; spec: object };
+  let storage: CheckpointStorage;
+  let member: CheckpointStorage["member"];
+  let job: CheckpointStorage["job"];
   let operator: Wallet;
   let name: string;
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "conun-stored-"));
-    [member] = await site.start(1, { quotaBytes: 48 * MIB });
-    const conun = await site.requester(member);
-    const worker = await site.worker(1, member);
-    await createPool(conun.client, { name: "lab" });
-    await addPoolMember(conun.client, { pool: 1, owner: worker.owner.address });
-    await setWorkerProfile(worker.operator, { profile: { publicKey: id("key") } });
-    const posted = await conun.map(echo, ["a"], { ...JOB, keeper: false, budget: con(10), pool: 1 });
-    job = { id: posted.id, hint: posted.hint, spec: posted.spec, postedBlock: 0 };
-    operator = worker.operator.signer;
+    storage = await CheckpointStorage.start({ quotaBytes: 48 * MIB });
+    ({ member, job, operator } = storage);
   });
   beforeEach(() => {
     name = randomBytes(32).toString("hex");
@@ -49,7 +46,7 @@ describe("checkpoints in a storage service", function () {
     await (await checkpointService(job, operator)).free(name, signal);
   });
   after(async () => {
-    await site.stop();
+    await storage?.[Symbol.asyncDispose]();
     rmSync(folder, { recursive: true });
   });
 
@@ -161,5 +158,81 @@ describe("checkpoints in a storage service", function () {
     await machine({ signer }).save(2, "forged");
     await rejects((await checkpointService(job, signer)).free(name, signal), { code: "STORAGE_DENIED" });
     expect([await machine().resume(), await machine({ trusted: signer }).resume()]).to.eql(["own", undefined]);
+  });
+
+  describe("of WebAssembly", () => {
+    const limits = { steps: BigInt(UNLIMITED_STEPS), pages: 16, outputBytes: 1_024 };
+    const region = inputRegion({ stdin: mixerInput(30_000_000, 7), args: ["confidential"] });
+    const timeout = { code: "host-timeout" };
+    let pool: Awaited<ReturnType<typeof createPool>>;
+    let plain, suspending, expected;
+    let task = 100;
+
+    before(async () => {
+      pool = await createPool({ size: 1, lowPriority: false });
+      const runtime = new PoolRuntime(pool, 60_000);
+      [plain, suspending] = [await runtime.load(mixer, {}), await runtime.load(resumable(mixer), {})];
+      expected = (await plain.run({ region, limits })).output;
+    });
+    beforeEach(() => task++);
+    after(() => pool.stop());
+
+    /** A run on a new machine, on which each segment takes ten seconds. */
+    async function run({ isRepeated = false, execution = {}, ...parts } = {}) {
+      let [segments, log] = [0, ""];
+      const counted = { ...suspending, run: (segment) => suspending.run(segment).finally(() => segments++) };
+      const segmented = new SegmentedRun({
+        plain,
+        resumable: async () => counted,
+        isLong: false,
+        segmentSteps: { least: 1_000_000n, perCheckpointByte: 0n },
+        maxCheckpointBytes: MIB,
+        secret: id("secret"),
+        folder: join(folder, "snapshots"),
+        workingMs: () => 10_000 * segments,
+        ...parts,
+      });
+      const checkpoints = storage.storeOf(task, isRepeated);
+      const onLog = (bytes) => (log += bytes);
+      const result = await segmented.run({ region, limits, key: "first", checkpoints, onLog, ...execution });
+      return { ...result, seconds: segmented.seconds, segments, log };
+    }
+    const interrupt = () => rejects(run({ execution: { timeoutSeconds: 20 } }), timeout);
+
+    it("let another machine go on, with the output, steps and time of an undisturbed run", async () => {
+      const whole = await run();
+      await interrupt();
+      for (const path of stored()) expect(readFileSync(path, "latin1")).not.to.match(/confidential|CONUNCK1/);
+      const moved = await run({ isRepeated: true });
+      expect(moved.log).to.contain("resumes from the checkpoint that it saved after 20 s");
+      expect([whole.output, moved.output]).to.eql([expected, expected]);
+      expect(moved).to.include({ code: 0, steps: whole.steps, seconds: whole.seconds, segments: whole.segments - 2 });
+      expect(readdirSync(join(folder, "snapshots"))).to.eql([]);
+    });
+
+    it("count earlier time towards the same task's limit, and not towards a retry's", async () => {
+      await interrupt();
+      await rejects(run({ isRepeated: true, execution: { timeoutSeconds: 20 } }), timeout);
+      const retried = await run({ isRepeated: true, execution: { key: "retry" } });
+      expect([retried.output, retried.seconds]).to.eql([expected, 10 * retried.segments]);
+    });
+
+    it("are not made for a short task", async () => {
+      const short = await run({ segmentSteps: { least: 10n ** 10n, perCheckpointByte: 0n } });
+      expect([short.output, short.segments, short.seconds]).to.eql([expected, 0, undefined]);
+    });
+
+    it("are left out if the program or its state cannot be saved", async () => {
+      for (const parts of [{ resumable: async () => undefined }, { maxCheckpointBytes: 0 }]) {
+        const { output, log } = await run(parts);
+        expect([output, log.includes("cannot")]).to.eql([expected, true]);
+      }
+    });
+
+    it("do not lift the output limit of a task that has saved none", async () => {
+      const segmentSteps = { least: 10n ** 10n, perCheckpointByte: 0n };
+      const result = await run({ isLong: true, segmentSteps, execution: { limits: { ...limits, outputBytes: 4 } } });
+      expect(result).to.include({ kind: "trapped", code: TrapReason.outputLimit });
+    });
   });
 });

@@ -15,11 +15,11 @@ const isSet = (value: unknown): boolean =>
 export const honours = (options: MapOptions): boolean =>
   Object.entries(options).every(([name, value]) => HONOURED.has(name) || !isSet(value));
 
-/** Whether a scheduler could run a job as its options ask. A WebAssembly job needs the `measured` of `runTrial`. */
+/** Whether a scheduler could run a job as its options ask. */
 export function isSchedulable({ isDeterministic }: ProgramTraits, options: MapOptions): boolean {
   const { limits, measured } = options;
-  const isShort = measured !== undefined && (measured.segments ?? measured.trial) === undefined;
-  return (isDeterministic ? isShort : limits?.steps === undefined) && honours(options);
+  const hasMarketPlan = (measured?.segments ?? measured?.trial) !== undefined;
+  return (isDeterministic ? !hasMarketPlan : limits?.steps === undefined) && honours(options);
 }
 
 /** Requested checks of WebAssembly are computed by its user's own computer, which only the market's jobs can do. */

@@ -75,15 +75,16 @@ export class JobCodec {
   async describe(work: Work): Promise<Uint8Array> {
     const { client, signal } = this.#parts;
     const { bytes, traits } = work.program;
-    const { memoryBytes, outputBytes, storesFiles, steps } = termsOf(work);
+    const { memoryBytes, outputBytes, storesFiles, steps, isLong } = termsOf(work);
     const { secret } = this.uploads;
-    const head = { type: "job", requester: signing(client).address, secret, outputBytes, storesFiles } as const;
+    const requester = signing(client).address;
+    const head = { type: "job", requester, secret, outputBytes, storesFiles, continues: work.continues } as const;
     const payloads = await this.#open();
     if (!traits.isDeterministic) {
       const program = await this.uploads.storeImage(work.program, signal);
-      return payloads.encode({ ...head, continues: work.continues }, program, signal);
+      return payloads.encode(head, program, signal);
     }
-    const sandbox = { ...(await this.#store(bytes)), pages: memoryBytes / WASM_PAGE_BYTES, steps };
+    const sandbox = { ...(await this.#store(bytes)), pages: memoryBytes / WASM_PAGE_BYTES, steps, isLong };
     return payloads.encode({ ...head, sandbox }, NOTHING, signal);
   }
 

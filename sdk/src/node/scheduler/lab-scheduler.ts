@@ -12,7 +12,7 @@ import { requireImagePrivacy } from "../../requester/submit/privacy.ts";
 import { requireComparison } from "../../requester/verify/comparison.ts";
 import { listScheduledJobs } from "../../scheduler/job-list.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
-import { honours, isSchedulable, schedulerOf } from "./eligibility.ts";
+import { isSchedulable, schedulerOf } from "./eligibility.ts";
 import { requireFittingMachine } from "./fitting-machine.ts";
 import { JobHandle, type SchedulerAccess } from "./job-handle.ts";
 import { runTrial } from "./local-trial.ts";
@@ -23,13 +23,12 @@ import type { Work } from "./task-terms.ts";
 /** Options that concern only this process, and so do not decide where a job runs. */
 const LOCAL = /^(allowSecret|signal|on(?!NoQuorum)[A-Z].*)$/;
 
-/** A WebAssembly job must also pass its trial. */
 function mayBeScheduled({ program, options }: Work): boolean {
   checkPrivateOption(options);
   const ofJob = Object.fromEntries(Object.entries(options).filter(([name]) => !LOCAL.test(name)));
   // `find` looks for keys on the market.
   if (options.key !== undefined) return false;
-  return program.traits.isDeterministic ? honours(ofJob) : isSchedulable(program.traits, ofJob);
+  return isSchedulable(program.traits, ofJob);
 }
 
 /** The same work with its seed and its name. @throws ConunError `ARGUMENT_INVALID` */
@@ -44,18 +43,15 @@ export function completed({ program, options }: Work): Work {
 /**
  * Runs the first tasks of a WebAssembly job here.
  *
- * @returns False if they are long, because only the market gives them checkpoints.
+ * @returns The same work, with what they have shown.
  * @throws ConunError `ARGUMENT_INVALID` without a task, and as `runTrial`.
  */
-export async function passesTrial(
-  client: Client,
-  { program, options }: Work,
-  first: readonly TaskInput[],
-): Promise<boolean> {
+export async function afterTrial(client: Client, work: Work, first: readonly TaskInput[]): Promise<Work> {
+  const { program, options } = work;
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
-  if (!program.traits.isDeterministic) return true;
+  if (!program.traits.isDeterministic) return work;
   const measured = options.measured ?? (await runTrial(client, program, first, options));
-  return isSchedulable(program.traits, { measured });
+  return { ...work, options: { ...options, measured } };
 }
 
 /** Gives a connection's jobs to its lab's scheduler. Undefined means that something belongs to the market. */
@@ -86,8 +82,8 @@ export class LabScheduler {
     const work = completed(given);
     await requireFittingMachine(this.#client, work);
     const { first, all } = await peek(inputs);
-    if (!(await passesTrial(this.#client, work, first))) return post(all);
-    const { summary, ...submitted } = await submitJob(access, work, all);
+    const tried = await afterTrial(this.#client, work, first);
+    const { summary, ...submitted } = await submitJob(access, tried, all);
     return new JobHandle(access, [summary], { ...submitted, inputs: Array.isArray(all) ? first : undefined });
   }
 
@@ -96,7 +92,7 @@ export class LabScheduler {
     if (access === undefined) return undefined;
     const work = completed(given);
     const start: ScheduledStart["start"] = async (first) =>
-      (await passesTrial(this.#client, work, [first])) ? new ScheduledStream(access, work, listeners) : undefined;
+      new ScheduledStream(access, await afterTrial(this.#client, work, [first]), listeners);
     return { seed: work.options.seed as JobSeed, start };
   }
 

@@ -11,12 +11,12 @@ import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import { MEASURED_TASKS, Measuring } from "../../requester/plan/measuring.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 
-/** A task that takes longer may need checkpoints, which only the market's segments give to WebAssembly. */
+/** If a task takes longer, the job's tasks save checkpoints from their start. */
 const TRIAL_STEPS = 5n * ORDINARY_STEPS;
 
 /**
  * @param inputs They are read to their end.
- * @returns Undefined if a task is long, or this machine can run none.
+ * @returns Lower bounds, marked as `cut`, if a task is long. Undefined if this machine can run none.
  * @throws ConunError `PROGRAM_REFUSED`; the signal's reason.
  */
 export async function runTrial(
@@ -33,8 +33,7 @@ export async function runTrial(
   try {
     await checked.first(first);
     await lookAt(all, LOOKED_AT, options.signal);
-    if ((await measuring.unfinished(sizes(), 0)) !== undefined) return undefined;
-    const measured = await checked.largest(sizes());
+    const measured = (await measuring.unfinished(sizes(), 0))?.soFar ?? (await checked.largest(sizes()));
     return measured && { seed, ...measured };
   } finally {
     checked.stop();

@@ -13,7 +13,7 @@ import { runJob } from "../../requester/run/run-job.ts";
 import type { RunConnection, RunEvent, RunSummary } from "../../requester/run/types.ts";
 import type { JobSummary } from "../../scheduler/job-list.ts";
 import { JobHandle, type SchedulerAccess, type Submitted } from "./job-handle.ts";
-import { completed, passesTrial } from "./lab-scheduler.ts";
+import { afterTrial, completed } from "./lab-scheduler.ts";
 import { readResults } from "./read-results.ts";
 import { attemptId, findAttempts } from "./step-attempts.ts";
 import { peek, submitJob } from "./submit-job.ts";
@@ -157,8 +157,7 @@ export class ScheduledStep {
     for await (const { index } of readResults(earlier, reading)) done.add(index);
     const tasks: number[] = [];
     const { first, all } = await peek(done.size === 0 ? this.#inputs() : this.#inputsWithout(done, tasks));
-    // Long tasks stay here too, because a step that asks for no checkpoints gets none on the market either.
-    if (done.size === 0) await passesTrial(access.client, this.#work, first);
+    if (done.size === 0) this.#work = await afterTrial(access.client, this.#work, first);
     const work = { program, options: { ...this.#work.options, budget } };
     const { summary: job, ...submitted } = await submitJob(access, work, all, attemptId(key, earlier.length, stamp));
     this.#attempts = [...earlier, job];

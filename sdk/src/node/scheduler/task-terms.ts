@@ -7,7 +7,7 @@ import { planSpace } from "../../requester/plan/plan.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { limitsInPool } from "../../requester/plan/resolve.ts";
 import { TIME_LIMIT } from "../../requester/plan/unmeasured.ts";
-import { billedThreadsOf, type Resources } from "../../scheduler/messages.ts";
+import { billedThreadsOf, type Resources, SCHEDULER_LIMITS } from "../../scheduler/messages.ts";
 
 /** What the tasks of a job run, or a single task. */
 export interface Work {
@@ -24,6 +24,8 @@ export interface TaskTerms {
   readonly storesFiles: boolean;
   /** The step limit of a WebAssembly task, if it has one. */
   readonly steps: number | undefined;
+  /** Whether a WebAssembly task without a step limit has outlasted the trial. */
+  readonly isLong: boolean;
 }
 
 /** A WebAssembly task whose seconds are counted in steps gets this time more, in which its program is compiled. */
@@ -44,7 +46,10 @@ export function termsOf({ program, options }: Work): TaskTerms {
   const { pages, outputBytes } = planSpace({ limits });
   const memoryBytes = Number(pages) * WASM_PAGE_BYTES;
   const named = limits.seconds === undefined ? undefined : Math.ceil(limits.seconds);
-  const wanted = named === undefined ? TIME_LIMIT.unknown : named + (isDeterministic ? COMPILING_SECONDS : 0);
+  const isLong = isDeterministic && options.measured?.cut === true && (named ?? limits.steps) === undefined;
+  // Only its budget limits a long task. A short one would reserve too much quota with such a limit.
+  const usual = isLong && options.budget !== undefined ? SCHEDULER_LIMITS.taskSeconds : TIME_LIMIT.unknown;
+  const wanted = named === undefined ? usual : named + (isDeterministic ? COMPILING_SECONDS : 0);
   const paid = (budgetOf(options) ?? Number.POSITIVE_INFINITY) / 1e6 / billedThreadsOf(needs);
   const resources = {
     threads: needs.threads,
@@ -54,5 +59,5 @@ export function termsOf({ program, options }: Work): TaskTerms {
   };
   const steps = limits.steps ?? (named === undefined ? undefined : BigInt(named) * MODEST_STEPS);
   const space = { memoryBytes, outputBytes: Number(outputBytes), storesFiles };
-  return { resources, ...space, steps: isDeterministic && steps !== undefined ? Number(steps) : undefined };
+  return { resources, ...space, isLong, steps: isDeterministic && steps !== undefined ? Number(steps) : undefined };
 }

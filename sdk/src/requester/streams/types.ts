@@ -53,8 +53,7 @@ export interface StreamRunner {
 /** A stream that a lab's scheduler may run. */
 export interface ScheduledStart {
   readonly seed: JobSeed;
-  /** Undefined if the first task shows that the stream belongs to the market. */
-  start(first: TaskInput): Promise<StreamRunner | undefined>;
+  start(first: TaskInput): Promise<StreamRunner>;
 }
 
 /** What a front end gives to a stream. */

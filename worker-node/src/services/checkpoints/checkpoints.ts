@@ -73,7 +73,7 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
   /** Runs a scheduled task with a place in storage for its checkpoints. @param onOpen Gets that place first. */
   async runScheduled(
     { isRepeated, earlier, ...place }: ScheduledPlace,
-    { run }: Executable,
+    run: Executable["run"],
     execution: Execution,
     onOpen: (checkpoints: StoredCheckpoint) => void,
   ): Promise<Executed> {

@@ -8,6 +8,8 @@ export const UNLIMITED_STEPS: number = Number.MAX_SAFE_INTEGER;
 
 const NOTHING = new Uint8Array(0);
 
+export const isTimeout = (error: unknown): boolean => error instanceof HostFailure && error.code === "host-timeout";
+
 /**
  * The same program, with a result for a task that meets its time limit, and with its log written as a container's is.
  *
@@ -20,9 +22,11 @@ export function sandboxed(
 ): Executable {
   const run: Executable["run"] = async (execution) => {
     const began = performance.now();
+    const hasStepLimit = execution.limits.steps !== BigInt(UNLIMITED_STEPS);
     const result = await executable.run(execution).catch((error: unknown): Executed => {
-      if (!(error instanceof HostFailure && error.code === "host-timeout")) throw error;
-      const log = Buffer.from("The task exceeded its time limit. Raise it with --seconds.\n");
+      if (!isTimeout(error)) throw error;
+      const remedy = hasStepLimit ? "Raise it with --seconds." : "Retry it with a --budget that buys more time.";
+      const log = Buffer.from(`The task exceeded its time limit. ${remedy}\n`);
       return { kind: "trapped", code: TrapReason.outOfSteps, output: NOTHING, steps: 0n, log };
     });
     const seconds = (performance.now() - began) / 1000;
@@ -31,7 +35,7 @@ export function sandboxed(
     if (log.length > 0) execution.onLog?.(log);
     if (hasFailed) onFailure(log);
     // A trap counts as the whole step limit.
-    return { ...result, seconds, steps: result.steps === BigInt(UNLIMITED_STEPS) ? 0n : result.steps };
+    return { ...result, seconds, steps: result.kind === "trapped" && !hasStepLimit ? 0n : result.steps };
   };
   return { ...executable, run };
 }

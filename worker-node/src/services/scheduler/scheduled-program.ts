@@ -18,11 +18,11 @@ import {
 import { decryptBlob } from "@conun/sdk/private";
 import { CONTAINER_STEPS_PER_SECOND } from "@conun/sdk/runtimes";
 import type { Storage } from "@conun/sdk/storage";
-import { concat, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { concat, isResumable, MAX_CHECKPOINT_BYTES, resumable, WASM_PAGE_BYTES } from "@conun/vm/internal";
 import type { RunGate } from "../../idle/gate.ts";
 import type { Containers } from "../../runtime/containers.ts";
 import { type Task, type Outcome as TaskOutcome, vmLimits } from "../../runtime/execute.ts";
-import { MaterialError } from "../../runtime/library.ts";
+import { type JobLibrary, MaterialError } from "../../runtime/library.ts";
 import { judgeLimits, judgeLists } from "../../strategy/policy.ts";
 import type { Refusal } from "../../strategy/refusal.ts";
 import { needsOf } from "../../strategy/resources.ts";
@@ -32,9 +32,11 @@ import type { LabShared } from "../directory-watch.ts";
 import type { RunLog } from "../logs/run-log.ts";
 import { logging, type TaskLogs } from "../logs/task-logs.ts";
 import { sandboxed, UNLIMITED_STEPS } from "./sandboxed-run.ts";
+import { SEGMENT_STEPS, SegmentedRun } from "./segmented-run.ts";
+import { snapshotFolderIn } from "./snapshot-file.ts";
 
 export interface ScheduledProgramParts
-  extends Pick<LabShared, "client" | "computer" | "directory" | "library" | "log" | "policy"> {
+  extends Pick<LabShared, "client" | "computer" | "dataDir" | "directory" | "library" | "log" | "policy"> {
   readonly checkpoints: Pick<Checkpoints, "runScheduled">;
   readonly containers: Pick<Containers, "load" | "refusalOfScheduled">;
   readonly ownGate: Pick<RunGate, "workingMs">;
@@ -96,6 +98,7 @@ export class ScheduledProgram implements Disposable {
   readonly #allowed = new WeakMap<MachineJob, string>();
   #described: Promise<Described> | undefined;
   #prepared: Promise<Prepared> | undefined;
+  #resumable: Promise<Executable | undefined> | undefined;
   #running = 0;
 
   constructor(parts: ScheduledProgramParts, lab: LabStorage, description: Uint8Array) {
@@ -133,6 +136,10 @@ export class ScheduledProgram implements Disposable {
       ({ executable }) => executable[Symbol.dispose](),
       () => undefined,
     );
+    this.#resumable?.then(
+      (executable) => executable?.[Symbol.dispose](),
+      () => undefined,
+    );
   }
 
   /** What has failed is tried again for the next task. */
@@ -153,11 +160,15 @@ export class ScheduledProgram implements Disposable {
     return this.#prepared;
   }
 
-  async #load({ name, user }: MachineJob, { terms, program }: Described): Promise<Prepared> {
+  #sourceOf({ name, user }: MachineJob, { storesFiles }: Described["terms"]): Parameters<JobLibrary["load"]>[2] {
+    return { job: name, requester: `user ${user}`, providers: [this.#lab.url], storesFiles };
+  }
+
+  async #load(job: MachineJob, { terms, program }: Described): Promise<Prepared> {
     const { containers, directory, library, policy } = this.#parts;
     const { signal } = this.#disposed;
-    const { sandbox, storesFiles } = terms;
-    const source = { job: name, requester: `user ${user}`, providers: [this.#lab.url], storesFiles };
+    const { sandbox } = terms;
+    const source = this.#sourceOf(job, terms);
     if (sandbox === undefined)
       return { terms, program, executable: await library.load(containers, program, source, signal) };
     const stored = await library.fetchProgram(sandbox.program, source, signal);
@@ -168,6 +179,35 @@ export class ScheduledProgram implements Disposable {
     if (refusal !== undefined) executable[Symbol.dispose]();
     requireNone(refusal);
     return { terms, program: plain, executable };
+  }
+
+  /** It is loaded for the first long task, because that can take minutes for a large program. */
+  #loadResumable(job: MachineJob, { terms, program }: Prepared): Promise<Executable | undefined> {
+    this.#resumable ??= this.#parts.library
+      .loadSandboxed(resumable(program), this.#sourceOf(job, terms), this.#disposed.signal)
+      .catch((error: unknown) => {
+        if (error instanceof MaterialError && error.refusal.reason === "program-invalid") return undefined;
+        this.#resumable = undefined;
+        throw error;
+      });
+    return this.#resumable;
+  }
+
+  /** A step limit counts the plain program's steps, so a task that has one gets no checkpoints. */
+  #segmentedRun(job: MachineJob, prepared: Prepared, signal: AbortSignal): SegmentedRun | undefined {
+    const { dataDir, ownGate, policy } = this.#parts;
+    const { sandbox } = prepared.terms;
+    if (sandbox === undefined || sandbox.steps !== undefined) return undefined;
+    return new SegmentedRun({
+      plain: prepared.executable,
+      resumable: () => abortable(this.#loadResumable(job, prepared), signal),
+      isLong: sandbox.isLong === true || isResumable(prepared.program),
+      segmentSteps: SEGMENT_STEPS,
+      maxCheckpointBytes: Math.min(MAX_CHECKPOINT_BYTES, policy.segments.maxOutputBytes),
+      secret: sandbox.secret.key,
+      folder: snapshotFolderIn(dataDir),
+      workingMs: ownGate.workingMs,
+    });
   }
 
   async #requireAllowed(task: MachineTask, { terms, program }: Described): Promise<void> {
@@ -196,11 +236,16 @@ export class ScheduledProgram implements Disposable {
     const limits = limitsOf(task, terms);
     const logs: { run?: RunLog; failure?: Uint8Array } = {};
     const place = { job: { id: job.name, url, requester }, task: index, isRepeated, earlier: terms.continues ?? [] };
-    const saving: Executable["run"] = (execution) =>
-      checkpoints.runScheduled(place, executable, execution, (checkpoint) => Object.assign(state, { checkpoint }));
+    const saving = (run: Executable["run"]): Executable => ({
+      ...executable,
+      run: (execution) =>
+        checkpoints.runScheduled(place, run, execution, (checkpoint) => Object.assign(state, { checkpoint })),
+    });
+    const segmented = this.#segmentedRun(job, prepared, state.signal);
+    const wasm = segmented ? saving((execution) => segmented.run(execution)) : executable;
     const inner = sandbox
-      ? sandboxed(executable, program, (failure) => Object.assign(logs, { failure }))
-      : { ...executable, run: saving };
+      ? sandboxed(wasm, program, (failure) => Object.assign(logs, { failure }))
+      : saving(executable.run);
     const logged = logging(inner, () => {
       logs.run = taskLogs.beginScheduled(scheduledLogsOf(validator, job), index, payloads.cipher);
       return logs.run;
@@ -222,7 +267,8 @@ export class ScheduledProgram implements Disposable {
       onStart: () => Object.assign(state, { startedAt: ownGate.workingMs() }),
     });
     const outcome = outcomes[0] as TaskOutcome;
-    const micros = Math.ceil(1e6 * (sandbox ? coreSeconds : Number(outcome.steps) / CONTAINER_STEPS_PER_SECOND));
+    const seconds = sandbox ? (segmented?.seconds ?? coreSeconds) : Number(outcome.steps) / CONTAINER_STEPS_PER_SECOND;
+    const micros = Math.ceil(1e6 * seconds);
     return { outcome, micros, warnings: logs.run?.warnings, log: sandbox && (logs.failure ?? NOTHING) };
   }
 

@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import {
@@ -16,6 +17,7 @@ import type { LabShared } from "../directory-watch.ts";
 import type { Service } from "../service.ts";
 import type { RunState, ScheduledProgramParts } from "./scheduled-program.ts";
 import { ScheduledPrograms } from "./scheduled-programs.ts";
+import { snapshotFolderIn } from "./snapshot-file.ts";
 
 interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gate" | "signal" | "works"> {
   readonly containers: ScheduledProgramParts["containers"] & Pick<Containers, "available" | "status">;
@@ -61,9 +63,11 @@ export class SchedulerNode implements Service {
   }
 
   round(): void {
-    const { directory, signal, works } = this.#parts;
+    const { dataDir, directory, signal, works } = this.#parts;
     if (!works || signal.aborted || directory.current?.scheduler === undefined) return;
     this.#validator = directory.current.scheduler;
+    // A crash leaves the snapshots of its tasks behind.
+    if (this.#timer === undefined) rmSync(snapshotFolderIn(dataDir), { recursive: true, force: true });
     this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
   }
 

@@ -96,7 +96,7 @@ async function post(
   if (context.dryRun) return showPlan(context, job, order);
   const submission = await prepareScheduled(context, conun, order);
   if (submission === undefined) {
-    const message = "The lab's scheduler cannot run this retry, because of its options or its long WebAssembly tasks.";
+    const message = "The lab's scheduler cannot run this retry, because of its options.";
     throw cliError("USAGE", message, { hint });
   }
   const link = { jobId: submission.id, tasks };

@@ -60,7 +60,7 @@ export async function prepareScheduled(
   }
 
   await checkDestination(order, (earlier ?? order.reused) !== undefined);
-  const work = { program, options: { ...scheduledOptions(order), signal: context.signal } };
+  const work = { program, options: { ...scheduledOptions(order), measured: lab.measured, signal: context.signal } };
   await requireFittingMachine(conun.client, work);
   const readers = options.private ? await readersOf(lab, context.signal) : [];
   const plan = { tasks: inputs.count, budget: options.budget, share: ofJob.check, readers };
@@ -100,7 +100,7 @@ async function unchanged(
 }
 
 function submission(
-  { conun, names, validator, program }: Lab,
+  { conun, names, validator, program, measured }: Lab,
   order: JobOrder,
   id: ResultSource["id"],
   compare: Checking["compare"],
@@ -114,6 +114,7 @@ function submission(
     const own = {
       name,
       compare,
+      measured,
       allowSecret: options.allowSecret,
       onWarning: warnOnce(context),
       signal: context.signal,
