@@ -32,8 +32,6 @@ export interface WorkerPlan {
   /** Times as long as an ordinary machine takes. */
   readonly slowness: number;
   readonly misbehaviour?: (typeof MISBEHAVIOURS)[number];
-  /** Lines of its configuration's `containers` table, which then allows all users. */
-  readonly containers?: readonly string[];
 }
 
 export interface JobPlan {

@@ -123,10 +123,8 @@ export class World {
     this.traffic.directory = await lab.directory();
   }
 
-  async #hire({ name, cores, misbehaviour: fault, containers }: WorkerPlan): Promise<void> {
-    const requesters = JSON.stringify([...this.users.values()].map(({ key }) => key.address));
-    const allowed = containers && { containers: [...containers, `requesters = ${requesters}`] };
-    const config = { work: [`cores = ${cores}`], ...allowed };
+  async #hire({ name, cores, misbehaviour: fault }: WorkerPlan): Promise<void> {
+    const config = { work: [`cores = ${cores}`] };
     const rpc = await this.#connect(name);
     const worker = await this.market.hire({ name, fault, rpc, proofs: STAKE, config });
     await addPoolMember(this.observer.client, { pool: POOL, owner: worker.owner });

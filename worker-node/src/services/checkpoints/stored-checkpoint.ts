@@ -34,15 +34,11 @@ export interface StoredCheckpointParts extends Pick<Shared, "log" | "signal"> {
   readonly tell: (line: string) => void;
 }
 
-type Offered = LocalCheckpoint & { readonly madeAt: number };
-
 /** One task's copies in storage. */
 export class StoredCheckpoint extends Component<StoredCheckpointParts> implements CheckpointStore {
   /** Set once storage has a copy of the task. */
   name: string | undefined;
-  /** The newest copy that this machine has uploaded. */
-  uploaded: Offered | undefined;
-  #offered: Offered | undefined;
+  #offered: LocalCheckpoint | undefined;
   #storedProgress = -1;
   #uploading: Promise<void> | undefined;
   #dueAt = steadyNow() + UPLOAD_PAUSE.leastMs;
@@ -79,7 +75,7 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
   }
 
   offer(copy: LocalCheckpoint): void {
-    this.#offered = { ...copy, madeAt: steadyNow() };
+    this.#offered = copy;
   }
 
   /** @param isUrgent Whether another machine may take the task over soon. */
@@ -161,14 +157,13 @@ export class StoredCheckpoint extends Component<StoredCheckpointParts> implement
     return this.#uploading;
   }
 
-  async #send(copy: Offered): Promise<void> {
+  async #send(copy: LocalCheckpoint): Promise<void> {
     const { job, log, service, signal, task, tell } = this.parts;
     const began = steadyNow();
     try {
       await (await service()).upload(task, copy, signal);
       if (this.name === undefined) tell("conun: a checkpoint is stored, so another machine can continue the task.");
       this.name = copy.name;
-      this.uploaded = copy;
       this.#storedProgress = copy.progress;
       this.#isFailing = false;
       log.debug({ job: job.id, task, seconds: copy.progress }, "a checkpoint was uploaded");
