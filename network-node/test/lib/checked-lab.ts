@@ -15,7 +15,7 @@ export const wrong: Compute = (number) => 2 * number + 1_000;
 export const rightOutputs = (tasks: number): string[] => Array.from({ length: tasks }, (_, task) => `${right(task)}`);
 
 const signer = Wallet.createRandom();
-const client = { address: signer.address, signer, tx: {} } as unknown as Parts["client"];
+const client = { address: signer.address, signer, tx: {}, deployment: {} } as unknown as Parts["client"];
 const resources = { threads: 1, gpus: 0, gpuMemoryBytes: 0 };
 const program = { name: "double", bytes: Uint8Array.of(1), traits: { isDeterministic: false, resources } };
 const payloads = new Payloads(undefined as never);
