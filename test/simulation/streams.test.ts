@@ -13,7 +13,7 @@ const codeOf = (promise) =>
   );
 
 describe("a task stream on the market", function () {
-  this.timeout(300_000);
+  this.timeout(120_000);
   const lab = new MarketLab();
   let hasFailed = false;
 
@@ -65,7 +65,7 @@ describe("a task stream on the market", function () {
       expect(states.map(({ spec }) => isProvable(spec))).to.deep.equal([true, true]);
     });
 
-    it("starts no task that its budget does not cover", async () => {
+    it("fails the tasks that its budget does not cover", async () => {
       // A task reserves 0.6 CON, and costs 0.24.
       const budget = con("1.2");
       const price = { taskFee: 0n, stepPrice: con("0.01") };
@@ -73,13 +73,13 @@ describe("a task stream on the market", function () {
       const ends = await Promise.all(Array.from({ length: 6 }, () => codeOf(run.submit(8))));
       const done = ends.filter((code) => code === "ok").length;
       expect(done).to.be.within(1, 4);
-      expect(run.starts).to.have.length(1 + done);
+      expect(ends.filter((code) => code === "BUDGET_TOO_SMALL")).to.have.length(6 - done);
       expect((await run.stream.close()).cost <= budget).to.equal(true);
     });
 
     it("does not post a task that is withdrawn at once", async () => {
       const run = await lab.stream();
-      expect(await codeOf(run.submit(9, AbortSignal.timeout(50)))).to.equal("TimeoutError");
+      expect(await codeOf(run.submit(9, AbortSignal.timeout(50)))).to.equal(DOMException.TIMEOUT_ERR);
       await run.expectOnce({ tasks: 1, repeats: 1 });
     });
 

@@ -1,4 +1,9 @@
 /** One budget for all jobs of a stream. Amounts are wei. */
+import { failure } from "../../errors/failure.ts";
+import { formatCon } from "../../protocol/amounts.ts";
+
+export const budgetUsedUp = (budget = 0n): Error =>
+  failure("BUDGET_TOO_SMALL", `The budget of ${formatCon(budget)} CON is used up.`);
 
 /** A job's part of the budget. */
 export interface Hold {

@@ -17,7 +17,8 @@ import { requireNotStopped } from "./stop.ts";
 import type { StreamParts, StreamSummary, StreamTask } from "./types.ts";
 
 const TICK_MS = 100;
-const STOP_POLL_MS = 2_000;
+/** A stop, and a budget that is used up, are looked for so often. */
+const WATCH_MS = 2_000;
 /** Each open job is polled. Beyond this number, tasks wait and then share a job. */
 const OPEN_JOBS = 16;
 const NO_MONEY = /^(QUOTA_EXCEEDED|BALANCE_TOO_LOW|PREPAID_TOO_LOW|BUDGET_TOO_SMALL)$/;
@@ -153,17 +154,19 @@ export class StreamEngine {
 
   #follow(posted: PostedTasks): void {
     const { job } = posted;
-    if (this.#jobs.ids.length === 0) void this.#watchForStop(job);
+    if (this.#jobs.ids.length === 0) void this.#watch(job);
     this.#jobs.add(posted);
     this.#parts.onPosted?.(job);
   }
 
-  async #watchForStop(first: Job): Promise<void> {
+  async #watch(first: Job): Promise<void> {
     const { signal } = this.#over;
     try {
       for (;;) {
-        await sleep(STOP_POLL_MS, signal);
+        await sleep(WATCH_MS, signal);
         await requireNotStopped(first, signal);
+        // The jobs report an outage.
+        await this.#jobs.closeUnaffordable().catch(() => undefined);
       }
     } catch (error) {
       if (!signal.aborted) this.#cancel(error);

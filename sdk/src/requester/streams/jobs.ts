@@ -4,14 +4,16 @@ import { describeError } from "../../errors/describe.ts";
 import { hasCode } from "../../errors/has-code.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import type { JobId } from "../../protocol/primitives.ts";
+import { readBudgetReason } from "../../status/job-waiting.ts";
 import { descendantsOf } from "../children/find.ts";
 import { DEPENDENT_ROLES } from "../children/tree.ts";
 import type { Job } from "../job.ts";
 import { warn } from "../request/accept.ts";
 import type { RunSummary } from "../run/types.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import { progressOf } from "../track/progress.ts";
 import { type Assurance, assuranceOf, assuranceOfAll } from "../verify/assurance.ts";
-import type { Hold } from "./budget.ts";
+import { budgetUsedUp, type Hold } from "./budget.ts";
 import type { StreamDelivery } from "./delivery.ts";
 import type { StreamParts, StreamTask } from "./types.ts";
 
@@ -32,6 +34,7 @@ export class StreamJobs {
   readonly #delivery: StreamDelivery;
   readonly #onEnded: () => void;
   readonly #open = new Map<PostedTasks, AbortController>();
+  readonly #unaffordable = new WeakSet<Job>();
   readonly #over = new AbortController();
   readonly #audits = { drawn: 0, answered: 0 };
   #assurance: Assurance | undefined;
@@ -71,6 +74,21 @@ export class StreamJobs {
     }
   }
 
+  /** Closes the jobs whose budget covers no further batch. Nobody funds a stream's job, so they would wait until their deadline. */
+  async closeUnaffordable(): Promise<void> {
+    const { budget, maxFeePerGas } = this.#parts.options;
+    if (budget === undefined) return;
+    const { signal } = this.#over;
+    for (const { job } of this.#open.keys()) {
+      const state = await job.state({ signal });
+      const { waiting, claimed, committed } = progressOf(state, Number.NEGATIVE_INFINITY);
+      if (waiting === 0 || claimed + committed > 0) continue;
+      if ((await readBudgetReason(job.client, state, signal))?.shortage !== "used-up") continue;
+      this.#unaffordable.add(job);
+      await job.leave({ closeOnly: true, maxFeePerGas, signal });
+    }
+  }
+
   close(): void {
     this.#over.abort();
   }
@@ -97,7 +115,8 @@ export class StreamJobs {
     let summary: RunSummary | undefined;
     try {
       summary = await follow(job, { onResult, signal });
-      if (missing.size > 0) throw await job.unsolved(missing.size);
+      if (this.#unaffordable.has(job)) this.#delivery.fail(missing, budgetUsedUp(options.budget));
+      else if (missing.size > 0) throw await job.unsolved(missing.size);
     } catch (error) {
       const hasWanted = tasks.some(({ index }) => this.#delivery.wanted.has(index));
       this.#delivery.fail(tasks, error);

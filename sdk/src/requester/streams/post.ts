@@ -2,10 +2,8 @@
 
 import { isContractError } from "../../errors/contracts.ts";
 import { ConunError } from "../../errors/error.ts";
-import { failure } from "../../errors/failure.ts";
-import { formatCon } from "../../protocol/amounts.ts";
 import { Posting } from "../posting/posting.ts";
-import type { StreamBudget } from "./budget.ts";
+import { budgetUsedUp, type StreamBudget } from "./budget.ts";
 import type { PostedTasks } from "./jobs.ts";
 import type { StreamParts, StreamTask } from "./types.ts";
 
@@ -20,9 +18,7 @@ export async function postBacklog(
   tasks: readonly StreamTask[],
   granted: bigint | undefined,
 ): Promise<PostedTasks> {
-  if (granted !== undefined && granted <= 0n) {
-    throw failure("BUDGET_TOO_SMALL", `The budget of ${formatCon(options.budget ?? 0n)} CON is used up.`);
-  }
+  if (granted !== undefined && granted <= 0n) throw budgetUsedUp(options.budget);
   const inputs = tasks.map(({ input }) => input);
   const early = granted === undefined ? undefined : budget.hold(granted);
   try {
