@@ -42,7 +42,7 @@ class Names(unittest.TestCase):
 
 
 class Process(unittest.TestCase):
-    def test_a_crash_ends_the_run_and_leaves_delivered_results_unconfirmed(self):
+    def test_a_crash_ends_the_run(self):
         command = Path(self.enterContext(tempfile.TemporaryDirectory()), "conun")
         command.write_text("""#!/bin/sh
             read request
@@ -55,36 +55,12 @@ class Process(unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ, CONUN_COMMAND=str(command)))
         shown = []
         session = Session(warn=shown.append, on_failure=shown.append)
-        session.run([], Request("first"))
+        session.run([], Request())
         self.assertEqual(shown, ["warning: renamed"])
-        for job in ["second", "third"]:
-            self.assertRaises(SessionEnded, session.run, [], Request(job))
+        for _ in range(2):
+            self.assertRaises(SessionEnded, session.run, [], Request())
         session.close()
         self.assertRegex(shown[-1], "unexpectedly.\nout of memory\n.*cancel 0x12 --now")
-        self.assertEqual(session.unconfirmed(), ["first"])
-
-
-class Unconfirmed(Workflows):
-    def test_the_run_fails_and_the_next_one_repeats_what_depends_on_the_result(self):
-        rules = """
-            rule last:
-                input: "doubtful", "sound"
-                output: "last"
-                shell: "touch {output}"
-            rule doubtful:
-                output: temp("doubtful")
-                shell: "touch {output}"
-            rule sound:
-                output: "sound"
-                shell: "touch {output}"
-            """
-        self.write("Snakefile", rules)
-        ending = {"unconfirmed": lambda _: [self.jobs["doubtful"]], "await_confirmations": lambda _: None}
-        with mock.patch.multiple(Session, **ending), self.assertRaisesRegex(WorkflowError, "results of doubtful"):
-            self.snakemake()
-        self.jobs.clear()
-        self.snakemake(force_incomplete=True)
-        self.assertEqual(list(self.jobs), ["doubtful", "last"])
 
 
 class Idle(Workflows):

@@ -64,13 +64,13 @@ describe("conun job serve", function () {
     await Promise.all([untilRunning(2), quick.reaches("posted"), checked.reaches("posted")]);
     const endless = request(90);
     await endless.reaches("posted");
-    await Promise.all([quick.reaches("confirmed"), checked.reaches("confirmed")]);
+    await Promise.all([quick.reaches("delivered"), checked.reaches("delivered")]);
     expect(quick.output()).to.equal(quick.expected);
     await untilRunning(1);
     input.end();
     expect(await program.ended, program.log).to.equal(0);
     await untilRunning(0);
-    expect(endless.find("confirmed")).to.equal(undefined);
+    expect(endless.find("delivered")).to.equal(undefined);
   });
 
   it("survives an outage, and ends when its idle stream is cancelled", async () => {
@@ -78,7 +78,7 @@ describe("conun job serve", function () {
     const job = request(3);
     const { jobId } = await job.reaches("posted");
     await lab.withoutStorage(5);
-    await job.reaches("confirmed");
+    await job.reaches("delivered");
     expect(job.output()).to.equal(job.expected);
     expect(await user.conun("job", "cancel", jobId, "--yes").ended).to.equal(0);
     expect(await program.ended).not.to.equal(0);

@@ -241,23 +241,8 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
         self._threads.shutdown()
 
     def shutdown(self) -> None:
-        was_cancelled = self._is_cancelled
-        self._session.await_confirmations()
         self.cancel_jobs([])
         # The checks end when they see this, so it must be set before they wake.
         self.wait = False
         self._needs_check.set()
         super().shutdown()
-        if unconfirmed := self._session.unconfirmed():
-            self._mark_incomplete(unconfirmed)
-            if not was_cancelled:
-                raise WorkflowError(
-                    f"The network has not confirmed the results of {', '.join(job.name for job in unconfirmed)}. "
-                    "They and all that was computed from them are marked as incomplete: use --rerun-incomplete."
-                )
-
-    def _mark_incomplete(self, jobs: list[Any]) -> None:
-        """Otherwise the next run would accept their outputs."""
-        members = [member for job in jobs for member in members_of(job)]
-        for job in filter(self.dag.finished, self.dag.bfs(self.dag.depending, *members)):
-            job.register()

@@ -78,9 +78,9 @@ class Session:
         self._warn = warn
         self._on_failure = on_failure
         self._ids = itertools.count()
-        # Those that are neither confirmed nor failed.
+        # Those that are neither delivered nor failed.
         self._requests: dict[int, Request] = {}
-        self._changed = threading.Condition()
+        self._state = threading.RLock()
         # A write can block, so the readers must not need this lock.
         self._writing = threading.Lock()
         self._input: IO[bytes] | None = None
@@ -97,7 +97,7 @@ class Session:
 
     def _send(self, fields: dict[str, Any], request: Request) -> Any:
         with self._writing:
-            with self._changed:
+            with self._state:
                 if self._is_closed:
                     raise SessionEnded
                 self._input = self._input or self._start()
@@ -108,19 +108,9 @@ class Session:
                 self._input.flush()
         return request.delivered.result()
 
-    def unconfirmed(self) -> list[Any]:
-        """The jobs whose results were delivered, but have not been found on the chain."""
-        with self._changed:
-            ended = [request for request in self._requests.values() if request.delivered.done()]
-        return [request.job for request in ended if not request.delivered.exception()]
-
-    def await_confirmations(self) -> None:
-        with self._changed:
-            self._changed.wait_for(lambda: self._is_closed or not self.unconfirmed())
-
     def close(self) -> None:
         """Returns when the unfinished jobs are cancelled."""
-        with self._changed:
+        with self._state:
             self._is_closed = True
         if self._input:
             with self._writing, contextlib.suppress(BrokenPipeError):
@@ -147,12 +137,10 @@ class Session:
         self._read(process.stdout)
         errors.join()
         process.wait()
-        with self._changed:
+        with self._state:
             was_expected, self._is_closed = self._is_closed, True
             for request in self._requests.values():
-                if not request.delivered.done():
-                    request.delivered.set_exception(SessionEnded())
-            self._changed.notify_all()
+                request.delivered.set_exception(SessionEnded())
         if not was_expected:
             self._on_failure(self._why_ended())
         self._exited.set()
@@ -171,7 +159,7 @@ class Session:
                 # At once: a warning may say why a job waits.
                 if line.get("note", "").startswith("warning:"):
                     self._warn(as_text(line["note"]))
-                with self._changed:
+                with self._state:
                     if "id" not in line:
                         self._last_lines.append(line)
                     elif request := self._requests.get(line["id"]):
@@ -186,13 +174,11 @@ class Session:
                 request.task = line.get("task")
                 request.on_posted(request.job_id, request.task)
             case "delivered":
+                del self._requests[line["id"]]
                 request.delivered.set_result(None)
             case "machines":
                 del self._requests[line["id"]]
                 request.delivered.set_result(line["machines"])
-            case "confirmed":
-                del self._requests[line["id"]]
-                self._changed.notify_all()
             case "failed":
                 del self._requests[line["id"]]
                 request.delivered.set_exception(RequestFailed(line["code"], request.describe(line)))

@@ -28,8 +28,6 @@ export type ServeEvent =
   | { readonly event: "posted"; readonly jobId: string; readonly task?: number }
   /** The task has succeeded, and its result is in the folder, which is not touched again. */
   | { readonly event: "delivered" }
-  /** The job is over, and the chain has no other result than the delivered one. */
-  | { readonly event: "confirmed" }
   | { readonly event: "failed"; readonly code: string; readonly message: string; readonly hint: string };
 
 export interface MapArguments {

@@ -48,7 +48,7 @@ async function answer(session: Session, request: ServeRequest, commandLine: Comm
       send({ event: "machines", machines: await session.machines(request.machinesOf ?? undefined) });
     } else {
       await session.run(parseMapArguments(commandLine, request.arguments), send);
-      send({ event: "confirmed" });
+      send({ event: "delivered" });
     }
   } catch (error) {
     const { code, message, hint } = describeError(error);

@@ -74,7 +74,7 @@ export class Session {
     return read({ ...this.#context, signal: this.signal });
   }
 
-  /** Resolves when the chain or the scheduler has recorded the result. If it rejects, it leaves no task running. */
+  /** Resolves when the result is saved. If it rejects, it leaves no task running. */
   async run(request: MapArguments, send: (event: ServeEvent) => void): Promise<void> {
     const note: Context["out"]["note"] = (line, kind) => {
       if (kind === undefined) send({ event: "note", note: line });
@@ -88,7 +88,6 @@ export class Session {
     await untilFetched(context, () => survivingOutages(saveResult)(context, request.options.out, result));
     if (result.log?.length) out.note(`task ${task.number} failed; its log:\n${plainLog(result.log)}`);
     requireAllOk([result]);
-    send({ event: "delivered" });
   }
 
   async #submit(context: Context, request: MapArguments): Promise<AddedTask | undefined> {
@@ -106,7 +105,6 @@ export class Session {
       const { options } = request;
       const receiver = new Receiver({ context, conun: this.#conun, job, options });
       await untilFetched(context, () => this.#followers.follow(receiver, context.signal));
-      send({ event: "delivered" });
     } catch (error) {
       if (!context.signal.aborted) await this.#endIfStopped();
       const jobId = job?.id ?? (error instanceof ConunError ? error.details.jobId : undefined);
