@@ -83,7 +83,7 @@ type Scheduled = Execution &
   Pick<RunOptions, "triesQuickly"> &
   Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
 
-export function executionOf(
+function executionOf(
   { jobId, index, input, limits, key = taskKey(jobId, index), ...hints }: Task,
   signal: AbortSignal,
 ): Scheduled {

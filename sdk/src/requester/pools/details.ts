@@ -22,11 +22,6 @@ export function withDetails<Result extends Bare>(
   return withStoredFiles(withParts(result, parts), parts.attachments, traits, source);
 }
 
-/** The same for a result that has no stored files. */
-export function withFailure<Result extends Bare>(result: Result, traits: ProgramTraits): Result {
-  return traits.isDeterministic || !hasFailed(result) ? result : withParts(result, partsOf(result));
-}
-
 function withParts<Result extends Bare>(result: Result, parts: ResultParts): Result {
   const { kind, code, output, log, attachments } = parts;
   const text = (): string => new TextDecoder().decode(output);
