@@ -6,6 +6,7 @@ import { claim, commit, NOBODY } from "../src/index.ts";
 import { trustedPoolIn } from "../src/access/trust.ts";
 import { encodeExtension } from "../src/protocol/extension.ts";
 import { Settling } from "../src/requester/settle/settling.ts";
+import { streamOfSalt } from "../src/requester/track/stream-link.ts";
 import { inTrustedLab } from "./support/trusted-lab.ts";
 import { poolScene } from "./support/pool-scene.ts";
 
@@ -20,6 +21,13 @@ describe("the rules of a trusted lab", () => {
     expect([{}, { pool: 3 }, { pool: 3, resolver: NOBODY }].map(poolOf)).to.eql([3, 3, 3]);
     const others = { trusted: false, pool: 4, resolver: NOBODY, replicas: 2, outputBytes: MAX_CHECKPOINT_BYTES };
     for (const [name, value] of Object.entries(others)) expect(poolOf({ [name]: value }), name).to.equal(undefined);
+  });
+});
+
+describe("the salt of a stream's job", () => {
+  it("still names its stream if it has the channel of 0.3.0", () => {
+    const id = "a".repeat(20);
+    expect(streamOfSalt(`0x73747265616d${id}bbbbbbbb00000000002a${"c".repeat(12)}`)).to.eql({ id, at: 42 });
   });
 });
 

@@ -10,7 +10,7 @@ import { Coalescer } from "./coalescer.ts";
 /** A replay that takes longer is given up: no interpreter is that slow on what is replayed. */
 const REPLAY_SECONDS = 600;
 
-export interface Task extends Pick<Execution, "enclosedFiles" | "key" | "onLog" | "storeFiles"> {
+export interface Task extends Pick<Execution, "enclosedFiles" | "onLog" | "storeFiles"> {
   readonly jobId: string;
   readonly programId: ProgramId;
   /** The loaded program of a job. Self-tests, disputes and fleet nodes have none: they use the pool's copy of `programId`. */
@@ -83,11 +83,8 @@ type Scheduled = Execution &
   Pick<RunOptions, "triesQuickly"> &
   Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
 
-function executionOf(
-  { jobId, index, input, limits, key = taskKey(jobId, index), ...hints }: Task,
-  signal: AbortSignal,
-): Scheduled {
-  return { ...hints, region: input, limits: vmLimits(limits), key, signal };
+function executionOf({ jobId, index, input, limits, ...hints }: Task, signal: AbortSignal): Scheduled {
+  return { ...hints, region: input, limits: vmLimits(limits), key: taskKey(jobId, index), signal };
 }
 
 /** Runs each task in the runtime that loaded its program; without one, on a pool that holds the program already. */
