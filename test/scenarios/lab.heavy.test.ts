@@ -212,7 +212,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const stopped = await lab.server.run(`conun job cancel ${job} --now --yes --output json`);
     expect(JSON.parse(stopped.out)).to.include({ user: "student", running: 0 });
     expect(await waiting.ended).not.to.equal(0);
-    expect(waiting.log).to.contain("cancelled by the network's administrator");
+    expect(waiting.log, waiting.log).to.contain("cancelled by the network's administrator");
     const status = (await laptop.run("conun status")).out;
     expect(status).to.contain("draining");
     expect(waiting.log + status).not.to.match(MARKET);
