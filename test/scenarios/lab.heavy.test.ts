@@ -156,8 +156,6 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const again = await lab.server.run(START);
     expect(again.out).to.contain("already running").and.not.contain("/invite/");
     expect(await countBytes(lab.server, "--private")).to.contain(`only you and ${machine} can read it`);
-    const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
-    expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active /s);
   });
 
   it("trusts its machines until the administrator undoes that, which a repeated start respects", async () => {
@@ -216,6 +214,12 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const status = (await laptop.run("conun status")).out;
     expect(status).to.contain("draining");
     expect(waiting.log + status).not.to.match(MARKET);
+  });
+
+  // The server then remembers that invitation, so its later job commands are the student's.
+  it("reports all users on the server, also with a user's invitation", async () => {
+    const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
+    expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active /s);
   });
 
   it("prints what the manual shows for a user's invitation, quota and revocation", async () => {
