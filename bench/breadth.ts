@@ -1,5 +1,6 @@
 // Ordinary jobs in a lab. Arguments: the parts to run.
 import { commandRows, importRows } from "./breadth/commands.ts";
+import { listRows } from "./breadth/list.ts";
 import { pythonRows } from "./breadth/python.ts";
 import { schedulerRows } from "./breadth/scheduler.ts";
 import { snakemakeRows } from "./breadth/snakemake.ts";
@@ -15,6 +16,7 @@ export const run: Bench = (context) =>
       ["imports", importRows],
       ["python", pythonRows],
       ["snakemake", snakemakeRows],
+      ["list", listRows],
     ],
     context,
   );

@@ -1,26 +1,34 @@
 // The scheduler's statements, on the real contracts.
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   approve,
   type Client,
+  close,
   con,
   createPool,
   getBalance,
   getJob,
   getResultRoot,
   getTerms,
+  type Hex,
   History,
   jobIdOf,
+  post,
   settle,
   transfer,
 } from "@conun/sdk";
-import { postingsIn } from "@conun/sdk/internal/status";
+import { postingsIn, skipStatements } from "@conun/sdk/internal/status";
 import { expect } from "chai";
-import { hexlify, MaxUint256 } from "ethers";
+import { hexlify, id, type JsonRpcApiProvider, MaxUint256 } from "ethers";
 import * as fc from "fast-check";
 import { Bench } from "../../sdk/test/support/bench.ts";
 import { volume } from "../../test/lib/volume.ts";
 import { StatementLedger } from "../src/scheduler/ledger.ts";
 import { rootOf } from "../src/scheduler/result-tree.ts";
+import { StatementSpans } from "../src/scheduler/statement-spans.ts";
+import { statementSpec } from "../src/scheduler/statement-spec.ts";
 import { Statements } from "../src/scheduler/statements.ts";
 import { SimulatedLab } from "./lib/scheduler-lab.ts";
 
@@ -112,6 +120,44 @@ describe("a lab's statements", function () {
     await settleAll();
     expect((await new History(poster).jobs()).jobs).to.deep.equal([]);
     expect(await postingsIn(poster, undefined, { fromBlock: 0 })).to.deep.equal([]);
+  });
+
+  it("are not read by a list, which still finds the other jobs among them", async () => {
+    const { lab, settleAll } = await start();
+    const schedule = async () => {
+      const job = lab.addJob("ada").submit(1, 1_000).finish();
+      lab.runUntil(() => job.outcome, 1_000);
+      await settleAll();
+    };
+    const requester = await bench.client(0);
+    const terms = { pool, stepPrice: 10n ** 9n, name: "other", description: new Uint8Array(0), signal };
+    const spec = { ...(await statementSpec(requester, terms)), programId: id("other") as Hex };
+    await approve(requester, { spender: bench.deployment.market, amount: spec.budget });
+    await schedule();
+    await post(requester, { spec, hint: "" });
+    await schedule();
+    await close(requester, { spec });
+    await schedule();
+    const { provider } = requester;
+    const ask = (method, ...parameters) => (provider as JsonRpcApiProvider).send(method, parameters);
+    await ask("hardhat_mine", "0x80");
+    using folder = mkdtempDisposableSync(join(tmpdir(), "conun-spans-"));
+    const index = new StatementSpans(join(folder.path, "spans"), ask);
+    await index.sync([bench.deployment.market], await provider.getBlockNumber());
+
+    const reader = await bench.client(3);
+    const read = new Set<string>();
+    const getLogs = reader.provider.getLogs.bind(reader.provider);
+    reader.provider.getLogs = async (filter) => {
+      const logs = await getLogs(filter);
+      if ("topics" in filter) for (const { topics } of logs) read.add(topics[1] as string);
+      return logs;
+    };
+    skipStatements(reader, { statementSpans: index.spans });
+    const other = jobIdOf({ ...requester.deployment, spec });
+    const { jobs } = await new History(reader).jobs();
+    expect(jobs.map((job) => [job.id, job.closed])).to.deep.equal([[other, true]]);
+    expect([...read]).to.deep.equal([other]);
   });
 
   it("come hourly, and carry an excess over to the next one", async () => {

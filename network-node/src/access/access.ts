@@ -4,11 +4,12 @@ import { isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/memb
 import type { ACCESS_REFUSALS } from "@conun/sdk/protocol";
 import { GPU_THREADS } from "@conun/sdk/runtimes";
 import pLimit from "p-limit";
-import type { MemberFolder } from "../folder/folder.ts";
+import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
+import { STATEMENT_SPANS_FILE, StatementSpans } from "../scheduler/statement-spans.ts";
 import type { Usage } from "../scheduler/table.ts";
 import { Admission } from "./admission.ts";
 import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
@@ -61,6 +62,7 @@ export class Access {
   readonly admission: Admission;
   readonly uploads: Uploads;
   readonly time: TimeUsage;
+  readonly statements: StatementSpans;
   readonly ask: Ask;
   readonly now: () => number;
   deployment: OwnDeployment;
@@ -87,6 +89,7 @@ export class Access {
     this.admission = new Admission(options.folder);
     this.uploads = new Uploads(options.folder, this.#self);
     this.time = new TimeUsage(options.folder, this.ledger, this.ask);
+    this.statements = new StatementSpans(dataPath(options.folder, STATEMENT_SPANS_FILE), this.ask);
     this.#savedAt = this.ledger.state.next;
   }
 

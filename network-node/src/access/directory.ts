@@ -43,6 +43,7 @@ export async function directoryOf(access: Access, market: string = access.deploy
     closed: state.closed,
     trusted: state.closed && state.isTrusted,
     pool,
+    statementSpans: access.statements.spans,
     stopped: [...state.stopped.keys()],
     users: people.map((user) => ({
       name: user.name,

@@ -4,6 +4,7 @@ import { readPeerIds } from "../health/probes.ts";
 import type { Logger } from "../log.ts";
 import type { Running, Supervised } from "../member/supervise.ts";
 import type { Access } from "./access.ts";
+import { marketsOf } from "./read-ledger.ts";
 
 const ROUND_MS = 5_000;
 /** The least time between two restarts, so that peers that come and go cannot keep the chain down. */
@@ -30,11 +31,14 @@ export function keepClosed(
     await chain.pause(async () => undefined);
     restartedAt = access.now();
   };
+  const log = (error: unknown): void => logger.debug(describeError(error).message);
   const timer = setInterval(() => {
     if (!access.isClosed) return;
-    access.time.sync(access.deployment).catch((error: unknown) => logger.debug(describeError(error).message));
+    const { deployment, ledger, scheduler, statements } = access;
+    access.time.sync(deployment).catch(log);
+    if (scheduler?.host !== undefined) statements.sync(marketsOf(deployment), ledger.state.next - 1).catch(log);
     running ??= round()
-      .catch((error: unknown) => logger.debug(describeError(error).message))
+      .catch(log)
       .finally(() => {
         running = undefined;
       });

@@ -9,13 +9,14 @@ import { dataPath, type MemberFolder, openFolder } from "../folder/folder.ts";
 import { requirePorts } from "../member/ports.ts";
 import { isSoleValidator } from "../member/roster.ts";
 import { UPGRADES_FILE } from "../member/upgrades.ts";
+import { STATEMENT_SPANS_FILE } from "../scheduler/statement-spans.ts";
 import { type Label, networkIdOf, unpack } from "./archive.ts";
 import { CHAIN_FOLDERS, hasChain, removeChain } from "./chain-files.ts";
 import { UNCONFIRMED } from "./confirm.ts";
 import { RESTORED, requireOwnChain } from "./sign-once.ts";
 
 /** These files may tell of blocks that a snapshot lacks, and that a sole validator never gets back. */
-const READ_FROM_CHAIN = [LEDGER_FILE, TIME_USAGE_FILE, UPGRADES_FILE];
+const READ_FROM_CHAIN = [LEDGER_FILE, STATEMENT_SPANS_FILE, TIME_USAGE_FILE, UPGRADES_FILE];
 
 async function inScratch<T>(parent: string, use: (scratch: string) => Promise<T>): Promise<T> {
   await mkdir(parent, { recursive: true });

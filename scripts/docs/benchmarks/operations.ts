@@ -98,13 +98,17 @@ export const OPERATIONS: Benchmarks = {
   breadth: {
     title: "The lab scheduler",
     about:
-      "The first five rows are of the [scheduler](../design/scheduler.md) alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, all on the same computer as their peer and with the image loaded. The figures are medians of three runs.",
+      "The first five rows are of the [scheduler](../design/scheduler.md) alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, all on the same computer as their peer and with the image loaded. For the lists, 100,000 finished jobs are written directly into the table of a lab without machines, so its chain lacks their statements. The figures are medians of three runs.",
     labels: {
       scheduler_tasks_s: "Tasks that take no time",
       scheduler_cpu_ms: "The scheduler's CPU time for each of them",
       scheduler_50ms_tasks_s: "Tasks of 50 ms, of which the machines can run 6,000 a second",
       scheduler_500_jobs_tasks_s: "Tasks that take no time, in 500 jobs of 20 users",
       scheduler_one_task_ms: "A job of one task, until its end",
+      list_s: "The slower of `job list` and `status` after 100,000 jobs, without the command's start",
+      list_jobs_s: "`job list`, with its start",
+      list_status_s: "`status`, with its start",
+      list_start_s: "The start alone, as `conun --version`",
       commands_over_xargs: "`job map` of 1,000 small files with `cat`, relative to `xargs` with two processes",
       commands_s: "Those commands on CONUN",
       commands_xargs_s: "Those commands with `xargs`",

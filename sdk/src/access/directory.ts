@@ -1,4 +1,5 @@
 import type { Client } from "../client/client.ts";
+import type { BlockSpan } from "../client/events/statement-spans.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { accessHeaders } from "../http/invitations.ts";
@@ -49,6 +50,8 @@ export interface Directory {
   readonly scheduler?: string | undefined;
   /** The name of the invitation with which it was read. */
   readonly reader?: string | undefined;
+  /** The blocks in which no job but the scheduler's statement jobs has an event, oldest first. */
+  readonly statementSpans?: readonly BlockSpan[];
 }
 
 /** Whether a network is a lab: closed, and with a pool of its own machines. Its messages speak of time, not of money. */

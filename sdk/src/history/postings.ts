@@ -1,7 +1,6 @@
 /** Reads the postings of jobs from bounded ranges of blocks. */
 import { getJob } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
-import { MAX_VALUES } from "../client/events/decode.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { eventsNamed, type LogSpan } from "../client/events/logs.ts";
 import { newestBlock } from "../client/head.ts";
@@ -22,23 +21,6 @@ export async function postingsIn(client: Client, requester: Address | undefined,
     if (posted !== undefined && !isStatementJob(posted)) all.push(posted);
   }
   return all;
-}
-
-/** The block of the first posting of one of these accounts. Undefined if the span has none. */
-export async function firstPostingOf(
-  client: Client,
-  accounts: readonly Address[],
-  span: LogSpan,
-): Promise<number | undefined> {
-  let first: number | undefined;
-  for (let at = 0; at < accounts.length; at += MAX_VALUES) {
-    const fields = [undefined, accounts.slice(at, at + MAX_VALUES)];
-    for await (const { log } of eventsNamed(client, "market", ["JobPosted"], fields, span)) {
-      first = Math.min(first ?? log.blockNumber, log.blockNumber);
-      break;
-    }
-  }
-  return first;
 }
 
 /** Finds a job by the time of its posting, without searching the chain's history. */

@@ -1,5 +1,6 @@
 // Like index.ts, for a lab's scheduler and those who connect to it.
 
+export { type BlockSpan, isJobEvent } from "../client/events/statement-spans.ts";
 export { digestOf } from "../node/packages/download.ts";
 export { SchedulerLink } from "../node/scheduler/link.ts";
 export { storageKeys } from "../node/scheduler/storage-keys.ts";

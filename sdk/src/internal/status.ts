@@ -1,5 +1,6 @@
 // Like index.ts, for the machines and the queue of a network. It runs in browsers.
 
+export { skipStatements } from "../client/events/statement-spans.ts";
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
 export { findPosting, LOOK_BACK_BLOCKS, postingsIn } from "../history/postings.ts";

@@ -1,6 +1,7 @@
 /** Jobs as the web app of a closed network shows them: with their failed tasks, and a task stream as one job. */
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
+import { skipStatements } from "../client/events/statement-spans.ts";
 import { newestBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { directoryIfInvited } from "../pools/network-pool.ts";
@@ -142,6 +143,7 @@ export class JobReports {
   async #readNews(): Promise<Moment> {
     const { number: block, timestamp: now } = await newestBlock(this.#client, 0);
     this.#names = new Names(await directoryIfInvited(this.#client, undefined));
+    skipStatements(this.#client, this.#names.directory);
     await this.#postings.advance(block);
     return { now, block };
   }

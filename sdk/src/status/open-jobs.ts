@@ -1,6 +1,5 @@
 /** Follows the market's jobs from a block on, and reads the batches of only those that may be unfinished. */
 
-import type { Directory } from "../access/directory.ts";
 import { setBounded } from "../bounded-map.ts";
 import { getJob } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
@@ -9,7 +8,7 @@ import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { EventReader } from "../client/events/reader.ts";
 import { contractEvents } from "../client/events/source.ts";
 import { mapAtOnce } from "../concurrent.ts";
-import { findPosting, firstPostingOf, LOOK_BACK_BLOCKS } from "../history/postings.ts";
+import { findPosting, LOOK_BACK_BLOCKS } from "../history/postings.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
@@ -20,21 +19,6 @@ import { isDone, isOver } from "../requester/track/progress.ts";
 /** Jobs whose batches one reading covers. */
 const MAX_OPEN_JOBS = 200;
 export const READS_AT_ONCE = 16;
-
-const lookBackFrom = (client: Client, openSince: number): number =>
-  Math.max(client.deployment.block, openSince - LOOK_BACK_BLOCKS);
-
-/** Begins at the first posting of a lab's users, and so skips the statement jobs before it. There is one for each scheduled job. */
-export async function openJobsBesideScheduler(
-  client: Client,
-  { users }: Directory,
-  { openSince, head }: { readonly openSince: number; readonly head: number },
-  signal: AbortSignal | undefined,
-): Promise<OpenJobs> {
-  const accounts = users.flatMap((user) => user.accounts);
-  const span = { fromBlock: Math.min(head, lookBackFrom(client, openSince)), toBlock: head, signal };
-  return new OpenJobs(client, openSince, (await firstPostingOf(client, accounts, span)) ?? head);
-}
 
 export class OpenJobs {
   /** The first block that it follows. */
@@ -49,11 +33,11 @@ export class OpenJobs {
   readonly #states = new Map<JobId, JobState>();
 
   /** @param openSince No unfinished job was posted before this block. */
-  constructor(client: Client, openSince: number, fromBlock = lookBackFrom(client, openSince)) {
+  constructor(client: Client, openSince: number) {
     this.#client = client;
     this.#openSince = openSince;
     const source = contractEvents(client, "market", marketTopics({ names: ["JobPosted", "JobClosed"] }));
-    this.fromBlock = fromBlock;
+    this.fromBlock = Math.max(client.deployment.block, openSince - LOOK_BACK_BLOCKS);
     this.#events = new EventReader(client, source, { fromBlock: this.fromBlock });
   }
 

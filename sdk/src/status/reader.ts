@@ -1,6 +1,7 @@
 import { getChainParameters } from "../client/actions/market/rules.ts";
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
+import { skipStatements } from "../client/events/statement-spans.ts";
 import { type BlockHead, newestBlock, requireBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
@@ -14,7 +15,7 @@ import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
-import { OpenJobs, openJobsBesideScheduler, READS_AT_ONCE } from "./open-jobs.ts";
+import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
 import { queuedJobOf, scheduledTasksOn } from "./scheduled-jobs.ts";
 import { Streams } from "./streams.ts";
@@ -129,9 +130,10 @@ export class StatusReader {
   async #look(signal: AbortSignal | undefined): Promise<Snapshot> {
     const names = new Names(await directoryIfInvited(this.#client, signal));
     this.#names = names;
+    skipStatements(this.#client, names.directory);
     const head = await newestBlock(this.#client, 0, signal);
     const now = head.timestamp;
-    this.#jobs ??= await this.#openJobs(names, head, signal);
+    this.#jobs ??= new OpenJobs(this.#client, await this.#openSince(names, head, signal));
     const jobs = this.#jobs;
     await jobs.update(signal);
     const { states, omitted } = await jobs.unfinished(this.#inScope(jobs), now, signal);
@@ -167,14 +169,6 @@ export class StatusReader {
     for (const pool of new Set([...ofNetwork, ...pools, ...ofJobs]))
       workers.push(...(await this.#roster.workersOf(pool, names, signal)));
     return hearWorkers(distinctWorkers(workers), names, storage, signal);
-  }
-
-  async #openJobs(names: Names, head: BlockHead, signal: AbortSignal | undefined): Promise<OpenJobs> {
-    const { directory } = names;
-    const openSince = await this.#openSince(names, head, signal);
-    if (directory?.scheduler === undefined) return new OpenJobs(this.#client, openSince);
-    // The directory knows the accounts that have posted up to its block.
-    return openJobsBesideScheduler(this.#client, directory, { openSince, head: directory.block }, signal);
   }
 
   /** The block from which jobs are read. Workers follow the market anyway, and one honest report is enough. */

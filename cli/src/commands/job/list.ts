@@ -3,7 +3,7 @@ import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address } from "@conun/sdk";
 import type { PastJob, PastJobs, Provenance } from "@conun/sdk/internal";
 import { threadHoursFigure } from "@conun/sdk/internal";
-import { chainTime, JobReports, type Names, readNames } from "@conun/sdk/internal/status";
+import { chainTime, JobReports, type Names, readNames, skipStatements } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { wordsFor } from "../../lab/words.ts";
@@ -55,12 +55,10 @@ export async function listCommand(
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const isOwn = requester !== undefined && options.requester === undefined;
-  const scheduled = await scheduledRows(
-    await readNames(conun.client, signal),
-    { ...options, requester, isOwn },
-    signal,
-  );
-  // Older jobs of the market would not be shown, and the chain has a job for each scheduled one.
+  const names = await readNames(conun.client, signal);
+  const scheduled = await scheduledRows(names, { ...options, requester, isOwn }, signal);
+  skipStatements(conun.client, names.directory);
+  // Older jobs of the market would not be shown.
   const since = scheduled[options.limit - 1]?.postedAt;
   const told = await conun.history.jobs({ requester, since, first: options.limit, signal });
   const ofMarket = await listed(context, conun, told, requester);

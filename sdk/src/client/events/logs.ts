@@ -10,6 +10,7 @@ import { anyOf, topicsOf } from "./decode.ts";
 import { SHALLOW } from "./depth.ts";
 import { requireLogs } from "./proof.ts";
 import { type ChainLog, contractEvents, eventsIn, type LogQuery, type Topics } from "./source.ts";
+import { spansToSkip } from "./statement-spans.ts";
 
 /** Which blocks. */
 export interface LogSpan {
@@ -58,8 +59,16 @@ export async function* logRanges(
   if (!isNew && fromBlock < last - SHALLOW) await requireLogs(client, fromBlock, { signal });
   let size = client.maxLogRange;
   let calm = 0;
+  // A reader compares the newest blocks with what it has seen of them.
+  const skipped = isNew ? [] : spansToSkip(client, queries);
+  const deep = last - SHALLOW;
   for (let from = fromBlock; from <= last;) {
-    const to = Math.min(last, from + size - 1);
+    const [first, end] = skipped.find((span) => from <= Math.min(span[1], deep) && span[0] <= deep) ?? [last + 1, last];
+    if (first <= from) {
+      from = Math.min(end, deep) + 1;
+      continue;
+    }
+    const to = Math.min(first - 1, from + size - 1);
     let logs: readonly ChainLog[];
     try {
       logs = await ask(client, queries, { fromBlock: from, toBlock: to }, signal);

@@ -7,6 +7,7 @@ import {
   type Names,
   ownScheduledJobs,
   readNames,
+  skipStatements,
 } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
@@ -34,6 +35,7 @@ export async function findScheduled(context: Context, conun: Conun, text: string
   const names = await readNames(conun.client, context.signal);
   const validator = names.directory?.scheduler;
   if (validator === undefined) return undefined;
+  skipStatements(conun.client, names.directory);
   const all = await listScheduledJobs(validator, { prefix, limit: CANDIDATES }, context.signal);
   const [job] = all;
   if (job === undefined) return undefined;
