@@ -30,6 +30,7 @@ import { rootOf } from "../src/scheduler/result-tree.ts";
 import { StatementSpans } from "../src/scheduler/statement-spans.ts";
 import { statementSpec } from "../src/scheduler/statement-spec.ts";
 import { Statements } from "../src/scheduler/statements.ts";
+import { TaskTable } from "../src/scheduler/table.ts";
 import { SimulatedLab } from "./lib/scheduler-lab.ts";
 
 /** A price at which neither the pay nor the fee is rounded. */
@@ -111,6 +112,21 @@ describe("a lab's statements", function () {
     expect(sent.slice(5)).to.deep.equal(["post", "close"]);
     await expectPaid();
     expect(errors).to.deep.equal([]);
+  });
+
+  it("also pay for what a job computes after it was paused, settled and funded", async () => {
+    const { lab, errors, settleAll, expectPaid } = await start();
+    const job = lab.addJob("ada", "paused", { budget: 2e6 }).submit(5, 1_000).finish();
+    lab.runUntil(() => job.outcome, 1_000);
+    await settleAll();
+    const jobs = [new TaskTable(lab.database).job("ada", "paused")];
+    lab.restart();
+    lab.scheduler.process([{ jobs, action: { addedMicros: 10e6 } }], lab.now);
+    const reader = lab.addReader(job);
+    lab.runUntil(() => reader.outcome, 1_000);
+    await settleAll();
+    await expectPaid();
+    expect([reader.results.length, errors]).to.deep.equal([5, []]);
   });
 
   it("are left out of the lists of jobs", async () => {

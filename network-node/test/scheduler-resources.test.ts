@@ -75,10 +75,32 @@ describe("what a scheduler's tasks may use", () => {
       lab.run(3_000);
       lab.restart();
       lab.runUntil(() => job.outcome);
-      expect([job.outcome.code, billed(job), job.results.length]).to.deep.equal(["BUDGET_TOO_SMALL", 10.5e6, 11]);
+      expect([job.outcome.code, billed(job), job.results.length]).to.deep.equal(["RUN_OUT_OF_BUDGET", 10.5e6, 11]);
       const reader = lab.addReader(job);
       lab.runUntil(() => reader.outcome);
-      expect([reader.outcome.code, reader.results.length]).to.deep.equal(["BUDGET_TOO_SMALL", 11]);
+      expect([reader.outcome.code, reader.results.length]).to.deep.equal(["RUN_OUT_OF_BUDGET", 11]);
+    });
+
+    it("goes on after a restart once it is funded, and then counts no stored byte twice", () => {
+      lab.addMachine(2);
+      const job = lab.addJob("ada", "paused", { budget: 3e6 }).submit(10, 1_000).finish();
+      lab.runUntil(() => job.outcome);
+      lab.restart();
+      const read = () => new TaskTable(lab.database).job("ada", "paused");
+      lab.scheduler.process([{ jobs: [read()], action: { addedMicros: HOUR_MICROS } }], lab.now);
+      const reader = lab.addReader(job);
+      lab.runUntil(() => reader.outcome);
+      expect([reader.outcome, reader.results.length]).to.deep.equal([{ isCancelled: false }, 10]);
+      lab.scheduler.process([{ jobs: [read()], action: "free" }], lab.now);
+      expect(read()).to.include({ micros: 10e6, inputBytes: 0, outputBytes: 0, keptBytes: 0 });
+    });
+
+    it("holds no more of the quota than the budget", () => {
+      lab.quota = { ...lab.quota, micros: 60e6 };
+      lab.addMachine(1);
+      const job = lab.addJob("ada", "modest", { budget: 30e6 }).submit(2, 1_000, { seconds: 3_600 }).finish();
+      lab.run(5_000);
+      expect(job.outcome).to.deep.equal({ isCancelled: false });
     });
 
     it("stops long tasks that use it together", () => {
@@ -87,7 +109,7 @@ describe("what a scheduler's tasks may use", () => {
       lab.run(95_000, 1_000);
       expect(machine.running.size).to.equal(4);
       lab.run(15_000, 1_000);
-      expect([job.outcome?.code, machine.running.size]).to.deep.equal(["BUDGET_TOO_SMALL", 0]);
+      expect([job.outcome?.code, machine.running.size]).to.deep.equal(["RUN_OUT_OF_BUDGET", 0]);
     });
   });
 

@@ -1,7 +1,7 @@
 import { rejects } from "node:assert/strict";
 import { type Job, runJob } from "@conun/sdk";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
-import type { Conun } from "@conun/sdk/node";
+import { type Conun, developmentAddress } from "@conun/sdk/node";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { programOf, SdkLab, TASK_MICROS } from "./lib/scheduler-sdk.ts";
@@ -103,9 +103,53 @@ describe("the SDK on a lab's scheduler", function () {
       expect(await textsOf(await conun.map(DOUBLE, ["3"]))).to.deep.equal(["6"]);
     });
 
-    it("goes to the market with a key or another pool", async () => {
-      for (const options of [{ key: "once" }, { pool: 7 }])
+    it("goes to the market for another pool or a contract's callback, but not for the market's terms", async () => {
+      for (const options of [{ pool: 7 }, { callback: developmentAddress(1) }])
         await rejects(conun.map(DOUBLE, ["1"], options), /There is no chain/);
+      const terms = { batchSize: 5, prepaid: true, replicas: 1, timeouts: { match: 60 }, price: { taskFee: 1n } };
+      expect(await textsOf(await conun.map(DOUBLE, ["1"], terms))).to.deep.equal(["2"]);
+    });
+
+    it("runs once for a key, which refuses other work and a smaller budget", async () => {
+      async function* inputs() {
+        yield* ["1", new Blob(["2"])];
+      }
+      const options = { key: "once", budget: costOf(10) };
+      expect(await conun.find("once")).to.equal(undefined);
+      const first = await conun.map(SEED, inputs(), options);
+      const seeds = await textsOf(first);
+      const again = await lab.connect().map(SEED, ["1", "2"], options);
+      expect([again.id, again.seed, await textsOf(again)]).to.deep.equal([first.id, first.seed, seeds]);
+      expect((await conun.find("once"))?.id).to.equal(first.id);
+      expect(lab.started).to.deep.equal(["seed 1", "seed 2"]);
+
+      await rejects(conun.map(SEED, ["1", "3"], options), { code: "KEY_REUSED" });
+      await rejects(conun.map(DOUBLE, ["1", "2"], options), { code: "KEY_REUSED" });
+      for (const other of [{ seed: 1 }, { pool: 7 }, { budget: costOf(1) }])
+        await rejects(conun.map(SEED, ["1", "2"], { ...options, ...other }), { code: "KEY_REUSED" });
+      expect(await lab.connect("bob").find("once")).to.equal(undefined);
+    });
+
+    it("pauses when its budget is used up, and goes on with the other tasks when it is funded", async () => {
+      const job = await conun.map(DOUBLE, ["1", "2", "3", "4", "5", "6"], { budget: costOf(2) });
+      await rejects(job.gather(), { code: "RUN_OUT_OF_BUDGET" });
+      expect(await job.explain(5)).to.include({ stage: "waiting", waitsFor: "A larger budget.", paid: 0n });
+      await rejects((await lab.connect().attach(job.id)).fund(0n), /buys no computing time/);
+      await job.fund(costOf(10));
+      expect(await textsOf(job)).to.deep.equal(["2", "4", "6", "8", "10", "12"]);
+      expect(await job.settle()).to.include({ spent: costOf(6) });
+      const { stage, paid, machines } = await job.explain(5);
+      expect([stage, paid, machines?.length]).to.deep.equal(["settled", costOf(1), 1]);
+      await rejects(job.fund(costOf(1)), /has finished/);
+      await rejects(job.explain(6), { code: "ARGUMENT_INVALID" });
+    });
+
+    it("cannot be funded once it is cancelled", async () => {
+      const job = await conun.map(DOUBLE, ["1", "2", "3", "4"], { budget: costOf(1) });
+      await job.wait();
+      await job.cancel();
+      await rejects(job.fund(costOf(10)), /was cancelled/);
+      expect((await job.explain(3)).stage).to.equal("refunded");
     });
 
     it("is run by runJob, with its retry", async () => {
@@ -194,6 +238,7 @@ describe("the SDK on a lab's scheduler", function () {
       const stages = await run(inputs, steps, { budget: costOf(19) });
       expect(await textsOf(stages[1].job)).to.deep.equal(inputs.map((input) => `${4 * Number(input)}`));
       expect(await textsOf(stages[2].job)).to.deep.equal(["72"]);
+      await rejects((await conun.attach(paused.id)).fund(costOf(9)), /was cancelled/);
       expect(stages.reduce((all, { spent }) => all + spent, 0n) <= costOf(17)).to.equal(true);
     });
 
@@ -236,6 +281,7 @@ describe("the SDK on a lab's scheduler", function () {
       const onEvent = (_, event) => event.type === "retry" && retried.push(...event.tasks);
       const [{ job, spent }] = await run(inputs, steps, { onEvent });
       expect([retried, spent]).to.deep.equal([[0, 2, 3], costOf(4)]);
+      for (const task of [0, 1, 2, 3]) expect(await job.explain(task)).to.include({ task, stage: "settled" });
       expect(await textsOf(job)).to.deep.equal(await textsOf(await conun.map(SEED, inputs, { seed: 5 })));
     });
   });

@@ -76,7 +76,22 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     }
     expect(textAt("again", "first.txt")).to.equal("slept 0\n");
     expect(await bob.refused(`conun job get ${jobId} --out stolen`)).to.contain("Only its user and the administrator");
-    expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("cannot be funded");
+    expect(await ada.refused(`conun job fund ${jobId} 1h`)).to.contain("has finished");
+  });
+
+  it("plans, pauses, funds, finds and replays a job with a key", async () => {
+    writeInputs("keyed", { 1: "2 0", 2: "2 0", 3: "2 0", 4: "0 0" });
+    const keyed = (...more) => map("keyed", "--key", "once", "--budget", "0.001h", "--final", ...more);
+    expect((await ada.run(keyed("--dry-run"))).out).to.contain("readable only by the job's user");
+    const log = await ada.refused(keyed());
+    expect(log).to.contain("RUN_OUT_OF_BUDGET");
+    const id = await jobOf({ log });
+    expect((await ada.run(`conun job fund ${id} 1h --yes`)).out).to.contain("the tasks go on");
+    expect(await jobOf(await ada.run(keyed()))).to.equal(id);
+    expect(textAt("keyed-out", "4")).to.equal("slept 0\n");
+    expect((await json(ada, `job explain ${id} 3 --replay`)).replay).to.include({ code: 0, matches: true });
+    writeInputs("keyed", { 4: "1 0" });
+    expect(await ada.refused(keyed())).to.contain("KEY_REUSED");
   });
 
   it("leaves no plain text of a job's program, files or large values in the lab's storage, and shares results on request", async () => {

@@ -5,6 +5,7 @@ import { keepDroppedInputs } from "./kept-outputs.ts";
 
 /** Stops a job's running tasks, and drops the others. */
 export function cancel(cluster: Cluster, job: Job, isByAdministrator = false): void {
+  endPause(cluster, job);
   if (hasEnded(job.row)) return;
   if (isByAdministrator) job.row.isStoppedByAdministrator = 1;
   cluster.setStatus(job, "cancelled");
@@ -17,6 +18,7 @@ export function cancel(cluster: Cluster, job: Job, isByAdministrator = false): v
 
 /** Starts no further task of a job, and lets the running ones finish. */
 export function close(cluster: Cluster, job: Job, isByAdministrator = false): void {
+  endPause(cluster, job);
   const hasStartedAll = job.row.status === "complete" && job.next === undefined;
   if (hasEnded(job.row) || hasStartedAll) return;
   if (isByAdministrator) job.row.isStoppedByAdministrator = 1;
@@ -27,4 +29,10 @@ export function close(cluster: Cluster, job: Job, isByAdministrator = false): vo
 /** Ends a closing job once no machine holds a task of it. */
 export function finishClosing(cluster: Cluster, job: Job): void {
   if (job.row.status === "closing" && job.share.units === 0) cancel(cluster, job);
+}
+
+/** From now on, a larger budget does not continue the job. */
+function endPause(cluster: Cluster, job: Job): void {
+  job.row.isPaused = 0;
+  cluster.changedJobs.add(job);
 }

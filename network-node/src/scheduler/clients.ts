@@ -94,7 +94,11 @@ export class Clients {
       cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
     }
     if (!hasEnded(row) || watcher.confirmed < row.results) return;
-    const ending = { isCancelled: row.status === "cancelled", isOverBudget: row.isOverBudget === 1 };
+    const ending = {
+      isCancelled: row.status === "cancelled",
+      isOverBudget: row.isOverBudget === 1,
+      isPaused: row.isPaused === 1,
+    };
     const isByAdministrator = row.isStoppedByAdministrator === 1;
     cluster.send(peer, { type: "ended", job: row.name, ...ending, isByAdministrator, results: row.results });
     this.#detach(peer, row.name);

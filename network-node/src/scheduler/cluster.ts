@@ -129,8 +129,12 @@ export const limitMicrosOf = (task: Resources): number => billedThreadsOf(task) 
 export const fits = (task: Resources, offer: Offer): boolean =>
   RESOURCES.every((resource) => task[resource] <= offer[resource]);
 
-export const canAfford = ({ quota, usedMicros, reservedMicros }: Account, task: Resources): boolean =>
-  usedMicros + reservedMicros + limitMicrosOf(task) <= quota.micros;
+/** The part of its user's quota that an assigned task holds. It cannot cost more than its job's budget. */
+export const reservationOf = ({ row }: Job, task: Resources): number =>
+  Math.min(limitMicrosOf(task), row.budget ?? Number.POSITIVE_INFINITY);
+
+export const canAfford = (job: Job, task: Resources, reserved = job.account.reservedMicros): boolean =>
+  job.account.usedMicros + reserved + reservationOf(job, task) <= job.account.quota.micros;
 
 /** The part of the task table that is in use, with the machines and users that share it out. */
 export class Cluster {
@@ -303,16 +307,16 @@ export class Cluster {
 
   #reserve(task: TaskRow): void {
     this.assigned.set(task.id, task);
-    const { assigned, account } = this.jobOf(task);
-    assigned.add(task);
-    account.reservedMicros += limitMicrosOf(task);
+    const job = this.jobOf(task);
+    job.assigned.add(task);
+    job.account.reservedMicros += reservationOf(job, task);
   }
 
   #unreserve(task: TaskRow): void {
     this.assigned.delete(task.id);
-    const { assigned, account } = this.jobOf(task);
-    assigned.delete(task);
-    account.reservedMicros -= limitMicrosOf(task);
+    const job = this.jobOf(task);
+    job.assigned.delete(task);
+    job.account.reservedMicros -= reservationOf(job, task);
   }
 
   #beginAttempt(machine: Machine, task: TaskRow): void {

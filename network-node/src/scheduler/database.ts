@@ -13,6 +13,7 @@ const MIGRATIONS = [
     freed INTEGER NOT NULL DEFAULT 0, micros INTEGER NOT NULL DEFAULT 0, peaks BLOB NOT NULL DEFAULT x'',
     input_bytes INTEGER NOT NULL DEFAULT 0, output_bytes INTEGER NOT NULL DEFAULT 0,
     kept_bytes INTEGER NOT NULL DEFAULT 0, unwatched_since REAL, budget INTEGER,
+    added INTEGER NOT NULL DEFAULT 0, is_paused INTEGER NOT NULL DEFAULT 0, is_bundled INTEGER NOT NULL,
     is_over_budget INTEGER NOT NULL DEFAULT 0, is_private INTEGER NOT NULL, is_mixed INTEGER NOT NULL, checks TEXT,
     is_shared INTEGER NOT NULL DEFAULT 0, check_state TEXT NOT NULL, check_micros INTEGER NOT NULL DEFAULT 0,
     is_stopped_by_administrator INTEGER NOT NULL DEFAULT 0, UNIQUE (name, user));

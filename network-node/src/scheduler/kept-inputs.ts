@@ -32,6 +32,11 @@ export class KeptInputs {
     return this.#database.get<KeptInput>(`SELECT task ${FINISHED} AND position = ?2`, job, position)?.task;
   }
 
+  /** A task's input, unless it was deleted. */
+  of(task: number): Uint8Array | undefined {
+    return this.#database.get<{ bytes: Uint8Array }>("SELECT bytes FROM inputs WHERE task = ?", task)?.bytes;
+  }
+
   /** @returns The number of bytes that were freed. */
   delete(job: number): number {
     const sql = `DELETE FROM inputs WHERE task IN (SELECT task ${FINISHED} UNION ALL SELECT task ${DROPPED})

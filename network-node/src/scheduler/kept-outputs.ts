@@ -46,6 +46,7 @@ export function freeOutputs(cluster: Cluster): void {
 function free(cluster: Cluster, job: Job): void {
   const { row, watchers } = job;
   row.freed = Math.min(row.fetched, ...watchers.values().map(({ confirmed }) => confirmed));
+  row.isPaused = 0;
   const { table } = cluster;
   cluster.addBytes(job, "keptBytes", -table.deleteOutputs(row.id, row.freed) - table.keptInputs.delete(row.id));
 }

@@ -110,7 +110,7 @@ export class StatementLedger {
     const posting = { job, spec, jobId, poster, signal };
     if (!isPosted) await this.#post(posting);
     else if (statement !== undefined) await this.#pay(posting, statement);
-    else if (await this.#retire(posting)) this.#statements.markSettled(id);
+    else if (await this.#retire(posting)) this.#statements.markSettled(job);
     return true;
   }
 

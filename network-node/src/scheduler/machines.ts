@@ -107,7 +107,7 @@ function resumable(cluster: Cluster, { name }: Machine, id: number): TaskRow | u
 function resume(cluster: Cluster, machine: Machine, id: number): boolean {
   const task = resumable(cluster, machine, id);
   if (task === undefined || cluster.jobOf(task).checkState.faulty.includes(machine.name)) return false;
-  if (task.state.status === "queued" && !canAfford(cluster.jobOf(task).account, task)) return false;
+  if (task.state.status === "queued" && !canAfford(cluster.jobOf(task), task)) return false;
   return cluster.apply(task, { type: "resume", machine: machine.name });
 }
 

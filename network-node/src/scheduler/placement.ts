@@ -42,16 +42,16 @@ function partsOf({ usualMs = Number.POSITIVE_INFINITY }: Job): number {
 
 const hasFullStorage = ({ account }: Job): boolean => account.outputBytes >= account.quota.bytes;
 
-const isWithinQuotas = (job: Job, task: TaskRow): boolean => canAfford(job.account, task) && !hasFullStorage(job);
+const isWithinQuotas = (job: Job, task: TaskRow): boolean => canAfford(job, task) && !hasFullStorage(job);
 
 const usableMachines = ({ machines, now }: Cluster): Machine[] =>
   [...machines.values()].filter(({ peer, restsUntil }) => peer !== undefined && restsUntil <= now);
 
 /** Why a job's next task would not start even if the lab were idle. */
 export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
-  const { next, account } = job;
+  const { next } = job;
   if (next === undefined) return undefined;
-  if (!canAfford({ ...account, reservedMicros: 0 }, next)) return "quota";
+  if (!canAfford(job, next, 0)) return "quota";
   if (hasFullStorage(job)) return "storage";
   const hasMachine = cluster.machines.values().some((one) => one.peer !== undefined && suits(one, job, next));
   return hasMachine ? undefined : "machine";

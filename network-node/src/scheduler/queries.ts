@@ -35,7 +35,8 @@ const jobQuerySchema = z.strictObject({
 const orderSchema = z.strictObject({
   user: z.string(),
   names: namesSchema,
-  action: z.enum(["cancel", "close", "free", "share"]),
+  action: z.enum(["cancel", "close", "free", "fund", "share"]),
+  micros: z.coerce.number().int().positive().optional(),
 });
 
 const ROUTES: ReadonlyMap<string, (query: Query) => Answer> = new Map([
@@ -79,7 +80,8 @@ function change(query: Query): Answer {
   const { place, caller, table, server } = query;
   const { data } = orderSchema.safeParse(Object.fromEntries(place.searchParams));
   if (data === undefined) return INVALID;
-  const { user, names, action } = data;
+  const { user, names, action, micros: addedMicros = 0 } = data;
+  if ((action === "fund") !== addedMicros > 0) return INVALID;
   if (!mayManage(caller, user)) {
     const message = `only its user and the administrator can ${action === "close" ? "cancel" : action} a job`;
     return { status: 403, code: CODES.rejected, message };
@@ -90,10 +92,14 @@ function change(query: Query): Answer {
   if (action === "free" && !jobs.every(hasEnded)) {
     return { status: 409, code: CODES.rejected, message: "only a job that has ended can be freed" };
   }
+  if (action === "fund" && jobs.some((job) => hasEnded(job) && !job.isPaused)) {
+    return { status: 409, code: CODES.rejected, message: "a job that has ended cannot be funded" };
+  }
   if (action === "share" && jobs.some(({ isPrivate }) => isPrivate)) {
     return { status: 409, code: CODES.rejected, message: "a private job cannot be shared" };
   }
-  const isSaved = server.carryOut({ jobs, action, isByAdministrator: caller?.name !== user });
+  const order = action === "fund" ? { addedMicros } : action;
+  const isSaved = server.carryOut({ jobs, action: order, isByAdministrator: caller?.name !== user });
   if (!isSaved) return UNSAVED;
   return { body: read().map((row) => summaryOf(row, query)) };
 }
@@ -114,6 +120,9 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       isOwn,
       isPrivate: row.isPrivate === 1,
       isShared: row.isShared === 1,
+      isBundled: row.isBundled === 1,
+      isPaused: row.isPaused === 1,
+      budget: row.budget === null ? undefined : row.budget - row.added,
       title,
       status,
       createdAt: Math.floor(row.createdAt / 1000),

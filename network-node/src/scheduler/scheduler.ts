@@ -1,4 +1,5 @@
 import { type ClientMessage, type Finding, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
+import { addToBudget } from "./budget.ts";
 import { cancel, close } from "./cancellation.ts";
 import { noteFinding } from "./checks.ts";
 import { Clients } from "./clients.ts";
@@ -12,11 +13,11 @@ import { type JobRow, TaskTable } from "./table.ts";
 const share = ({ table }: Cluster, { row }: Job): void => table.share(row.id);
 const ACTIONS = { cancel, close, free: freeJob, share };
 
-/** A request to end jobs early, to free or share their results, or to note what their checks have found, from somebody who may. */
+/** A request to end jobs early, to fund them, to free or share their results, or to note what their checks have found, from somebody who may. */
 export interface Order {
   /** As the table has them now. */
   readonly jobs: readonly JobRow[];
-  readonly action: keyof typeof ACTIONS | Finding;
+  readonly action: keyof typeof ACTIONS | Finding | { readonly addedMicros: number };
   /** Whether it comes from the administrator in place of the jobs' user. */
   readonly isByAdministrator?: boolean;
 }
@@ -80,6 +81,7 @@ export class Scheduler {
     const cluster = this.#cluster;
     for (const job of jobs.map((row) => cluster.load(row))) {
       if (typeof action === "string") ACTIONS[action](cluster, job, isByAdministrator);
+      else if ("addedMicros" in action) addToBudget(cluster, job, action.addedMicros);
       else noteFinding(cluster, job, action);
     }
   }

@@ -73,7 +73,9 @@ export class Statements {
     this.#database.run("UPDATE statements SET paid_in = ? WHERE job = ? AND batch = ?", marketJob, job, batch);
   }
 
-  markSettled(job: number): void {
-    this.#database.run("DELETE FROM unsettled WHERE job = ?", job);
+  /** It has no effect if a larger budget has continued the job since it was read. */
+  markSettled({ id, status, results }: UnsettledJob): void {
+    const sql = "DELETE FROM unsettled WHERE job = (SELECT id FROM jobs WHERE id = ? AND status = ? AND results = ?)";
+    this.#database.run(sql, id, status, results);
   }
 }

@@ -13,6 +13,7 @@ export interface JobRow {
   readonly createdAt: number;
   readonly isPrivate: 0 | 1;
   readonly isMixed: 0 | 1;
+  readonly isBundled: 0 | 1;
   /** Whether every user may read its results and logs. */
   readonly isShared: 0 | 1;
   /** The name of the job whose tasks it repeats. */
@@ -24,6 +25,10 @@ export interface JobRow {
   isOverBudget: 0 | 1;
   isStoppedByAdministrator: 0 | 1;
   status: JobStatus;
+  /** The part of the budget that was added later. */
+  added: number;
+  /** Whether it was cancelled for its budget with all its tasks, so that a larger one continues it. */
+  isPaused: 0 | 1;
   tasks: number;
   results: number;
   failed: number;
@@ -80,6 +85,7 @@ type StoredTask = Omit<TaskRow, "avoid" | "state"> &
 type Bytes = { readonly bytes: Uint8Array };
 
 const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
+  added, is_paused AS isPaused, is_bundled AS isBundled,
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
   is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared, check_state AS checkState,
@@ -113,16 +119,21 @@ export class TaskTable {
 
   addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
     const { user, name, title, budget = null, isPrivate = false, isMixed = false, checks = null } = job;
-    const { isUnchecked: isOff = false, comparison = {} } = job;
+    const { isUnchecked: isOff = false, comparison = {}, isBundled = false } = job;
     const checkState = JSON.stringify({ isOff, comparison, disputes: [], faulty: [] } satisfies CheckState);
-    const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, check_state, created_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`;
-    const settings = [title, budget, Number(isPrivate), Number(isMixed), checks, checkState];
+    const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, check_state,
+      is_bundled, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+    const settings = [title, budget, Number(isPrivate), Number(isMixed), checks, checkState, Number(isBundled)];
     const id = this.#database.run(sql, user, name, ...settings, now);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
-    this.#database.run("INSERT INTO unsettled VALUES (?, NULL, ?)", id, Math.floor(now));
+    this.markUnsettled(id, now);
     this.addUsage(user, now, { micros: 0, gpuMicros: 0, jobs: checks === null ? 1 : 0 });
     return this.job(user, name) as JobRow;
+  }
+
+  /** Tells the ledger that a job has something to pay for. */
+  markUnsettled(job: number, now: number): void {
+    this.#database.run("INSERT OR IGNORE INTO unsettled VALUES (?, NULL, ?)", job, Math.floor(now));
   }
 
   job(user: string, name: string): JobRow | undefined {
@@ -160,9 +171,10 @@ export class TaskTable {
 
   saveJob(row: JobRow): void {
     const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
+      added = ?, is_paused = ?,
       input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ?,
       budget = ?, is_over_budget = ?, check_micros = ?, is_stopped_by_administrator = ? WHERE id = ?`;
-    const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros];
+    const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros, row.added, row.isPaused];
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
     const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget, row.checkMicros];
     this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.isStoppedByAdministrator, row.id);
@@ -214,6 +226,11 @@ export class TaskTable {
     const sql = `SELECT * ${UNFINISHED} AND status IN ('queued', 'assigned') AND "index" = ?`;
     const stored = this.#database.get<StoredTask>(sql, job, index);
     return stored && taskOf(stored);
+  }
+
+  unfinishedInputBytes(job: number): number {
+    const sql = `SELECT total(length(bytes)) AS size FROM inputs WHERE task IN (SELECT id ${UNFINISHED})`;
+    return (this.#database.get(sql, job) as { size: number }).size;
   }
 
   assignedTasks(job: number): TaskRow[] {

@@ -52,11 +52,22 @@ function aboutJob(
 
 export function reportOf(table: TaskTable, job: JobRow, index: number): TaskReport | undefined {
   const task = table.unfinishedTask(job.id, index);
-  if (task !== undefined) return { machines: task.state.machines, resources: resourcesOf(task) };
+  if (task !== undefined)
+    return { machines: task.state.machines, resources: resourcesOf(task), kept: keptOf(table, task.id) };
   const found = table.resultOf(job.id, index);
   if (found === undefined) return undefined;
   const { bytes, ...result } = found;
-  return { result, output: bytes === null ? undefined : base64(bytes) };
+  const id = table.keptInputs.taskAt(job.id, result.position);
+  return {
+    result,
+    output: bytes === null ? undefined : base64(bytes),
+    kept: id === undefined ? id : keptOf(table, id),
+  };
+}
+
+function keptOf(table: TaskTable, task: number): TaskReport["kept"] {
+  const input = table.keptInputs.of(task);
+  return input && { resources: resourcesOf(table.task(task) as TaskRow), input: base64(input) };
 }
 
 function pageOf(table: TaskTable, { id }: JobRow, from: number): RetryPage {

@@ -50,7 +50,7 @@ class OffChainConun extends Conun {
     return new OffChainConun(client as unknown as Client, { storage: {}, providers: [] } as never, undefined);
   }
 
-  override async find(): Promise<undefined> {
+  override async findOnMarket(): Promise<undefined> {
     return undefined;
   }
 

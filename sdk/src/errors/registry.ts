@@ -116,7 +116,7 @@ export const sdkErrors = {
   }),
   ...errorTable(exitCode.budget, {
     RUN_OUT_OF_BUDGET: [
-      "A run of long tasks is paused, because its budget or gas does not cover the next segment.",
+      "A lab's job or a run of long tasks is paused, because its budget or gas does not cover the next work.",
       "Add to its budget with `conun job fund`; it goes on from its checkpoints.",
     ],
     BUDGET_TOO_SMALL: [

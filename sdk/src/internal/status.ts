@@ -13,12 +13,15 @@ export { isAllRevealed } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
 export {
   countScheduledTasks,
+  findScheduledJob,
   freeScheduledJobs,
+  fundScheduledJob,
   hasEnded,
   type JobSummary,
   listScheduledJobs,
   MAX_LISTED_JOBS,
   ownScheduledJobs,
+  requireFundable,
   shareScheduledJob,
   stopScheduledJob,
 } from "../scheduler/job-list.ts";

@@ -140,7 +140,12 @@ export class Conun extends BrowserConun {
     inputs: NodeInputs,
     options: WithContainer<EstimateOptions> = {},
   ): Promise<Estimate> {
-    return super.estimate(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
+    const [staged, tasks] = await this.#staged(program, inputs, options);
+    const own = withoutContainerOptions(options);
+    const scheduler = await this.#scheduler();
+    if (scheduler === undefined) return super.estimate(staged, tasks, own);
+    const work = { program: await this.load(staged, own.signal), options: own };
+    return asOperation(own, () => scheduler.estimate(work, (chosen) => super.estimate(work.program, tasks, chosen)));
   }
 
   override async prepare(
@@ -163,7 +168,15 @@ export class Conun extends BrowserConun {
     const scheduler = await this.#scheduler();
     if (scheduler === undefined) return super.map(staged, tasks, own);
     const work = { program: await this.load(staged, own.signal), options: own };
-    return asOperation(own, () => scheduler.map(work, tasks, (rest) => super.map(work.program, rest, own)));
+    const market = {
+      post: (rest: TaskInputs) => super.map(work.program, rest, own),
+      find: (key: string) => this.findOnMarket(key, own),
+    };
+    return asOperation(own, () => scheduler.map(work, tasks, market));
+  }
+
+  override async find(key: string, options: Parameters<BrowserConun["find"]>[1] = {}): Promise<Job | undefined> {
+    return (await (await this.#scheduler())?.findByKey(key, options.signal)) ?? super.find(key, options);
   }
 
   override async attach(jobId: Hex, options: Parameters<BrowserConun["attach"]>[1] = {}): Promise<Job> {

@@ -9,10 +9,20 @@ import { encryptTo } from "./envelope.ts";
 import { encryptProgram, getJobReaders } from "./posting.ts";
 import { TaskCipher } from "./tasks.ts";
 
+interface EnvelopeContent {
+  readonly job: string;
+  readonly description: Uint8Array;
+  readonly readers?: Readonly<Awaited<ReturnType<typeof getJobReaders>>> | undefined;
+}
+
 const KEY_BYTES = 32;
 
+/** A digest of a text that only the client's account can compute. */
+export const secretOf = async (client: Client, text: string): Promise<Hex> =>
+  (await accountKeyOf(client)).blobKey(text);
+
 /** A job's user derives its key again from the job's name, on any machine with the same wallet. */
-const keyOf = async (client: Client, job: string): Promise<Hex> => (await accountKeyOf(client)).blobKey(`job:${job}`);
+const keyOf = (client: Client, job: string): Promise<Hex> => secretOf(client, `job:${job}`);
 
 /** The cipher of a job of the client's account. Throws as `accountKeyOf`. */
 export const cipherOfOwnJob = async (client: Client, job: string): Promise<TaskCipher> =>
@@ -25,12 +35,11 @@ export const encryptOwnProgram = async (client: Client, bytes: Uint8Array): Retu
 /** An age file that gives the lab's machines, and its user for a retry, a job's key and its description. Throws as `PrivatePosting.begin`. */
 export async function createJobEnvelope(
   client: Client,
-  job: string,
-  description: Uint8Array,
+  { job, description, readers: named }: EnvelopeContent,
   signal: AbortSignal,
 ): Promise<Uint8Array> {
-  const [pool] = await Promise.all([networkPoolOf(client, signal), stableAccountKeyOf(client)]);
-  const readers = await getJobReaders(client, pool?.id ?? 0, signal);
+  await stableAccountKeyOf(client);
+  const readers = named ?? (await getJobReaders(client, (await networkPoolOf(client, signal))?.id ?? 0, signal));
   const publicKeys = new Set([...readers, await accountKeyOf(client)].map(({ publicKey }) => publicKey));
   return encryptTo([...publicKeys], concat([toBytes(await keyOf(client, job)), description]));
 }

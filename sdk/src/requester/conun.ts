@@ -238,6 +238,11 @@ export class Conun {
     key: string,
     options: Pick<MapOptions, "signal" | "tolerance" | "compare" | "compareIgnore"> = {},
   ): Promise<Job | undefined> {
+    return this.findOnMarket(key, options);
+  }
+
+  /** @internal */
+  async findOnMarket(key: string, options: Parameters<Conun["find"]>[1] = {}): Promise<Job | undefined> {
     const found = await (await onDemand()).findByKey(this.client, key, options.signal);
     return found && new Job(found.client, this.#storages, { ...found.posted, comparing: options });
   }

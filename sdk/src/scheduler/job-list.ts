@@ -1,4 +1,6 @@
 // How a lab's users list the scheduler's jobs, end them early, and free their results.
+import { failure } from "../errors/failure.ts";
+import { threadMicrosOf } from "../protocol/thread-hours.ts";
 import { askScheduler } from "./ask.ts";
 import type { Obstacle } from "./messages.ts";
 
@@ -25,6 +27,12 @@ export interface JobSummary {
   readonly isPrivate: boolean;
   /** Whether every user may read its results and logs. */
   readonly isShared: boolean;
+  /** Whether its tasks may be bundles of an executor's calls. */
+  readonly isBundled: boolean;
+  /** Whether it was cancelled for its budget, and goes on if that is raised. */
+  readonly isPaused: boolean;
+  /** The thread-microseconds that it began with. */
+  readonly budget?: number | undefined;
   /** As its user wrote it. */
   readonly title: string;
   readonly status: JobStatus;
@@ -67,6 +75,15 @@ export function listScheduledJobs(
   return askScheduler(validator, { path: SCHEDULER_JOBS_PATH }, { ...query }, signal);
 }
 
+/** A job whose name begins like this. The caller's come first. Throws as {@link askScheduler}. */
+export async function findScheduledJob(
+  validator: string,
+  prefix: string,
+  signal: AbortSignal | undefined,
+): Promise<JobSummary | undefined> {
+  return (await listScheduledJobs(validator, { prefix, limit: 1 }, signal))[0];
+}
+
 /** The caller's jobs that have one of these names. Throws as {@link askScheduler}. */
 export function ownScheduledJobs(
   validator: string,
@@ -96,6 +113,28 @@ export async function stopScheduledJob(
 ): Promise<JobSummary> {
   const [job] = await order(validator, user, [name], now ? "cancel" : "close", signal);
   return job as JobSummary;
+}
+
+/** @throws ConunError `ARGUMENT_INVALID` if the job has ended for good. */
+export function requireFundable(job: JobSummary): void {
+  if (!hasEnded(job) || job.isPaused) return;
+  if (job.status === "finished") throw failure("ARGUMENT_INVALID", `Job ${job.name} has finished; nothing was sent.`);
+  throw failure("ARGUMENT_INVALID", `Job ${job.name} was cancelled, and cannot go on; nothing was sent.`, {
+    hint: "Repeat its command. With the same --out, it computes only the missing results.",
+  });
+}
+
+/** Raises a job's budget, and continues it if it is paused. @param amount Wei. Throws as {@link askScheduler}. */
+export async function fundScheduledJob(
+  validator: string,
+  { user, name }: Pick<JobSummary, "user" | "name">,
+  amount: bigint,
+  signal: AbortSignal,
+): Promise<void> {
+  const micros = Math.min(threadMicrosOf(amount), Number.MAX_SAFE_INTEGER);
+  if (!(micros > 0)) throw failure("ARGUMENT_INVALID", "The amount buys no computing time.");
+  const fields = { user, names: name, action: "fund", micros };
+  await askScheduler(validator, { method: "POST", path: SCHEDULER_JOBS_PATH }, fields, signal);
 }
 
 /** Lets every user of the lab read a job's results and logs. Throws as {@link askScheduler}. */

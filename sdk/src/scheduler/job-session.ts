@@ -91,8 +91,8 @@ export class JobSession {
     const options = this.#options;
     const common = { job: options.name, fetched: this.#fetched };
     if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
-    const { title = "", budget, isPrivate, isMixed, checks, isUnchecked, comparison, description } = options;
-    const settings = { title, budget, isPrivate, isMixed, checks, isUnchecked, comparison };
+    const { title = "", budget, isPrivate, isMixed, isBundled, checks, isUnchecked, comparison, description } = options;
+    const settings = { title, budget, isPrivate, isMixed, isBundled, checks, isUnchecked, comparison };
     return [{ type: "open", ...settings, accepted: this.#accepted, ...common }, description];
   }
 
@@ -177,6 +177,8 @@ export class JobSession {
   #outcomeOf(message: Extract<ToClient, { type: "ended" | "refused" }>): JobOutcome {
     if (message.type === "refused") return { refusal: message.message, code: message.code };
     const missed = this.#missed + message.results - this.#fetched;
+    if (message.isPaused)
+      return { refusal: "The job has used up its budget, and is paused.", code: "RUN_OUT_OF_BUDGET" };
     if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
     const { isCancelled, isByAdministrator } = message;
     if (missed === 0) return { isCancelled, ...(isByAdministrator && { isByAdministrator }) };

@@ -76,6 +76,8 @@ const settingsSchema = z.object({
   isPrivate: z.boolean().optional(),
   /** Whether its tasks differ in their resources. */
   isMixed: z.boolean().optional(),
+  /** Whether its tasks may be bundles of calls, which only its own client can tell apart. */
+  isBundled: z.boolean().optional(),
   /** Set if it repeats tasks of this job of the same user, whose description and budget it uses. Lists leave it out. */
   checks: job.optional(),
   /** Whether readers check it only on request. */
@@ -144,7 +146,8 @@ export type MachineMessage = z.infer<typeof machineMessageSchema>;
 /** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine that suits it. */
 export type Obstacle = "quota" | "storage" | "machine";
 
-export type RefusalCode = "ARGUMENT_INVALID" | "BUDGET_TOO_SMALL" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED";
+export type RefusalCode =
+  "ARGUMENT_INVALID" | "BUDGET_TOO_SMALL" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED" | "RUN_OUT_OF_BUDGET";
 
 export interface TaskResult {
   /** Counts a job's results in the order of their arrival. */
@@ -202,6 +205,7 @@ export type ToClient = { readonly job: string } & (
       readonly isCancelled: boolean;
       readonly isOverBudget: boolean;
       readonly isByAdministrator: boolean;
+      readonly isPaused: boolean;
       readonly results: number;
     }
   | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }

@@ -7,16 +7,24 @@ export const SCHEDULER_TASK_PATH = "/scheduler/task";
 export const SCHEDULER_DISPUTED_PATH = "/scheduler/disputed";
 export const SCHEDULER_INPUTS_PATH = "/scheduler/inputs";
 
-export type TaskReport =
-  /** A task without machines is queued, or was dropped with its job. */
+/** A task whose input the server keeps. */
+interface KeptTask {
+  readonly resources: Resources;
+  readonly input: string;
+}
+
+export type TaskReport = {
+  readonly kept?: KeptTask | undefined;
+} /** A task without machines is queued, or was dropped with its job. */ & (
   | { readonly machines: readonly string[]; readonly resources: Resources }
   /** The output is missing if the server has deleted it. */
-  | { readonly result: TaskResult; readonly output: string | undefined };
+  | { readonly result: TaskResult; readonly output: string | undefined }
+);
 
 /** Some of the failed and dropped tasks whose inputs the server keeps. A page without tasks is the last. */
 export interface RetryPage {
   readonly description: string;
-  readonly tasks: readonly { readonly index: number; readonly resources: Resources; readonly input: string }[];
+  readonly tasks: readonly (KeptTask & { readonly index: number })[];
 }
 
 type JobKey = Pick<JobSummary, "user" | "name">;

@@ -26,7 +26,7 @@ type Link = NonNullable<JobOptions["inStream"]>;
 export type AppendOptions = JobOptions & WaitingOptions & { readonly append?: string; readonly ownProcess?: true };
 
 /** Whether the options apply to the run of one job on the market. */
-export const isForOneJob = ({ check, timeout, final, prepaid }: AppendOptions): boolean =>
+const isForOneJob = ({ check, timeout, final, prepaid }: AppendOptions): boolean =>
   check !== undefined || timeout !== undefined || final === true || prepaid === true;
 
 /** Workers keep a process for each program, so a variable with the stream's id keeps the processes of streams apart. */

@@ -44,7 +44,7 @@ export async function checkpointsCommand(
         .follow({ ...context, signal }, { onResult })
         // The tasks that a cancelled job has finished keep their files.
         .catch((error: unknown) =>
-          hasCode(error, "BUDGET_TOO_SMALL", "NO_MATCH") ? undefined : Promise.reject(error),
+          hasCode(error, "BUDGET_TOO_SMALL", "RUN_OUT_OF_BUDGET", "NO_MATCH") ? undefined : Promise.reject(error),
         );
     return await fetchCheckpoints(context, scheduled, await meantTask(context, scheduled.id, which), read, options);
   }

@@ -1,6 +1,6 @@
 import { failure, type Job, type JobId, type PostedJob, sameAddress } from "@conun/sdk";
 import { hasCode } from "@conun/sdk/internal";
-import { listScheduledJobs, readNames } from "@conun/sdk/internal/status";
+import { findScheduledJob, readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -41,7 +41,7 @@ export function attachJob(context: Context, conun: Conun, text: string): Promise
 async function refuseScheduled({ signal }: Context, { client }: Conun, text: string): Promise<void> {
   const validator = (await readNames(client, signal)).directory?.scheduler;
   if (validator === undefined) return;
-  const [job] = await listScheduledJobs(validator, { prefix: idPrefixOf(text), limit: 1 }, signal);
+  const job = await findScheduledJob(validator, idPrefixOf(text), signal);
   if (job === undefined) return;
   throw cliError("USAGE", `The lab's scheduler runs job ${shortId(job.name)}, and this command does not apply to it.`, {
     hint: `\`${COMMAND} job describe\` shows its state.`,

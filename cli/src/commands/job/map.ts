@@ -52,6 +52,7 @@ import { postedInputs } from "./reuse/posted-inputs.ts";
 import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
 import { postedOf } from "./reuse/select.ts";
 import { collectScheduled } from "./scheduler/collect.ts";
+import { estimateScheduled, showDryRun } from "./scheduler/plan.ts";
 import { runOne } from "./scheduler/run.ts";
 import { guaranteeFor } from "./scheduler/source.ts";
 import { prepareScheduled, type Submission } from "./scheduler/submit.ts";
@@ -149,6 +150,7 @@ async function submitJob(
   order: JobOrder,
   bar: InputsBar,
 ): Promise<Job | Submission | undefined> {
+  if (await showDryRun(context, conun, order)) return undefined;
   const scheduled = await prepareScheduled(context, conun, order);
   if (scheduled !== undefined) {
     bar.end();
@@ -308,14 +310,16 @@ export async function estimateCommand(
     const loaded = await load(conun);
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
+    const scheduled = await estimateScheduled(context, conun, { program: staged, inputs, options });
     const chosen = { ...estimateOptions(options), taskCount: inputs.count, onWarning: warnOnce(context) };
-    const estimate = await estimateTold(context, conun, staged, inputs.read(), chosen);
+    const estimate = scheduled?.estimate ?? (await estimateTold(context, conun, staged, inputs.read(), chosen));
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();
       return { unknown: describeError(error).message };
     });
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
+    if (scheduled !== undefined) return context.out.result(value, scheduled.text);
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
     const { isDeterministic, stepsPerSecond } = staged.traits;
     const shown = { ...estimate, isDeterministic, stepsPerSecond };

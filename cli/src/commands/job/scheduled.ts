@@ -2,8 +2,8 @@
 
 import { addAbortListener } from "node:events";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
-import { defaultJobName } from "@conun/sdk/internal/request";
-import { type CheckTally, NO_CHECKS, newJobId, ScheduledJob } from "@conun/sdk/internal/streams";
+import { chooseSeed, defaultJobName } from "@conun/sdk/internal/request";
+import { type CheckTally, keyedJobFor, NO_CHECKS, newJobId, ScheduledJob } from "@conun/sdk/internal/streams";
 import type { Context } from "../../globals.ts";
 import type { AppendOptions } from "./append.ts";
 import { readRequests, tellFailure } from "./append-requests.ts";
@@ -17,7 +17,7 @@ import { warnOnce } from "./plan/warnings.ts";
 import { updateRecord } from "./record/record.ts";
 import { detached, left } from "./results/collect.ts";
 import { scheduledOptions } from "./scheduler/choose.ts";
-import { tallyText, trustText } from "./scheduler/source.ts";
+import { tallyText, trustText, waitingLimit } from "./scheduler/source.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
 import type { Reader } from "./stream-reader.ts";
@@ -35,9 +35,9 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const invalid = new AbortController();
   const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
   const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
-  const { allowSecret, append, saveFiles } = options;
+  const { allowSecret, append, saveFiles, timeout } = options;
   // With `--check`, no result comes before the job's end, so neither further tasks nor bundles could wait for one.
-  const appends = (append !== undefined && !options.check) || undefined;
+  const appends = (append !== undefined && !options.check && timeout === undefined) || undefined;
   const sharesProcess = options.ownProcess === true && !program.traits.isDeterministic;
   const calls = sharesProcess && !options.check ? await callsToBundle(inputs, program.name, options) : undefined;
   const announced = Promise.withResolvers<void>();
@@ -45,12 +45,23 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const chosen = { name: defaultJobName(program, {}), ...scheduledOptions({ options }), measured, allowSecret };
   // The calls of an executor share their process, so a second run may rightly give another result.
   const isChecked = options.check !== 0 && !sharesProcess;
-  const id = newJobId();
+  const seeded = { ...chosen, seed: chooseSeed(conun.address, chosen), signal: given.signal };
+  const access = { client: conun.client, validator };
+  const { id } =
+    options.key === undefined
+      ? { id: newJobId() }
+      : await keyedJobFor(access, { program, options: seeded }, inputs.read());
+  using limit = waitingLimit(timeout);
   await rememberComparison(id, options);
   const compare = options.compare === undefined ? undefined : await comparerOf(options.compare, given.signal);
   const job: ScheduledJob = new ScheduledJob({
-    ...{ id, validator, program, client: conun.client, isDetachable: !appends, isChecked },
-    options: { ...chosen, compare, onWarning: warnOnce(context), signal: given.signal },
+    ...{ id, program, ...access, isDetachable: !appends, isChecked, isBundled: calls !== undefined },
+    options: {
+      ...seeded,
+      compare,
+      onWarning: warnOnce(context),
+      signal: AbortSignal.any([given.signal, limit.signal]),
+    },
     check: { share: options.check, wait: true },
     // The reader needs the job's id before the first result.
     onResult: (result) => announced.promise.then(() => bundler?.receive(result) ?? deliver(result)),

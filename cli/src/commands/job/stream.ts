@@ -33,6 +33,7 @@ import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
 import { runScheduled } from "./scheduled.ts";
 import { labFor } from "./scheduler/choose.ts";
+import { showDryRun } from "./scheduler/plan.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { progressEvents, tell, tellResult, usageFields } from "./stream-events.ts";
 import { type SaveOptions, savingFolder } from "./stream-files.ts";
@@ -82,6 +83,7 @@ export async function streamCommand(given: Context, program: string, options: St
       await tell(context, { event: "sent", files: Object.fromEntries(sent) });
     const formed = await findRowForm(context, conun, loaded, opened, options);
     const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
+    if (await showDryRun(context, conun, { program: staged, inputs, options })) return;
     const lab = await labFor(context, conun, { program: staged, inputs, options });
     if (lab !== undefined) {
       const tried = lab.measured?.results;

@@ -44,8 +44,8 @@ export async function explainCommand(context: Context, path: string): Promise<vo
       waiting.push(`step ${step.step}, ${step.program}, has not started`);
       continue;
     }
-    const standings = await Promise.all([job, ...retries].map((one) => standingOf(one, signal)));
-    const reposted = await Promise.all(reposts.map((one) => standingOf(one, signal)));
+    const standings = await Promise.all([job, ...retries].map((one) => standingOf(context, one)));
+    const reposted = await Promise.all(reposts.map((one) => standingOf(context, one)));
     // Reading the results of a job that is still running would wait for it.
     const hasEnded = [...standings, ...reposted].every((one) => one.hasEnded);
     const tasks = Number(job.spec.taskCount);
@@ -70,12 +70,14 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   out.result(value, lines.filter((line) => line !== undefined).join("\n"));
 }
 
-/** How many tasks of a job are final, and whether all have ended, final or not. */
-async function standingOf(job: Job, signal: AbortSignal): Promise<{ settled: number; hasEnded: boolean }> {
+/** How many tasks of a job are final, and whether all have ended, final or not. A lab counts every task that has a result. */
+async function standingOf(context: Context, job: Job): Promise<{ settled: number; hasEnded: boolean }> {
+  const { signal } = context;
   const run = await (await job.longRun({ signal }))?.state({ signal });
   if (run === undefined) {
     const progress = await job.wait({ until: () => true, signal });
-    return { settled: progress.settled, hasEnded: progress.done || isAllRevealed(progress) };
+    const settled = progress.settled + (wordsFor(context).isLab ? progress.revealed : 0);
+    return { settled, hasEnded: progress.done || isAllRevealed(progress) };
   }
   const hasEnded = run.tasks.every(({ status }) => status === "ended" || status === "unsolved");
   return { settled: run.tasks.filter(({ final }) => final).length, hasEnded: hasEnded && run.paused === undefined };

@@ -1,25 +1,47 @@
 import { type Directory, isNetworkPool } from "../../access/directory.ts";
-import type { MapOptions } from "../../requester/options.ts";
+import type { EstimateOptions, MapOptions } from "../../requester/options.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { asksForChecks, type Checking } from "./check-options.ts";
 
 /** The options that the scheduler's jobs honour. The others are about claims, audits, prices or segments. */
-const HONOURED: ReadonlySet<string> = new Set<keyof MapOptions>([
+const HONOURED: ReadonlySet<string> = new Set<keyof EstimateOptions>([
   ...(["budget", "limits", "measured", "name", "pool", "private", "seed"] as const),
   ...(["compare", "compareIgnore", "tolerance", "trial", "trialMayFail"] as const),
+  // A scheduled job has no use for these, and loses nothing without them.
+  ...(["batchSize", "checkpoint", "description", "key", "maxFeePerGas", "mediaType", "postEarly", "repost"] as const),
+  "taskCount",
+]);
+
+/** The market's terms. They send only a public WebAssembly job there, which the market can prove. */
+const TERMS: ReadonlySet<string> = new Set<keyof MapOptions>([
+  "bond",
+  "keeper",
+  "onNoQuorum",
+  "prepaid",
+  "price",
+  "retries",
+  "timeouts",
 ]);
 
 const isSet = (value: unknown): boolean =>
   typeof value === "object" && value !== null ? Object.values(value).some(isSet) : value !== undefined;
 
-export const honours = (options: MapOptions): boolean =>
-  Object.entries(options).every(([name, value]) => HONOURED.has(name) || !isSet(value));
+export function honours({ isDeterministic }: ProgramTraits, options: MapOptions): boolean {
+  const isProvable = isDeterministic && options.private !== true;
+  const isHarmless = (name: string, value: unknown): boolean =>
+    name === "timeouts" && isProvable
+      ? options.timeouts?.verify === undefined
+      : !isProvable && (TERMS.has(name) || (name === "replicas" && value === 1) || (name === "checkpoints" && !value));
+  return Object.entries(options).every(
+    ([name, value]) => HONOURED.has(name) || !isSet(value) || isHarmless(name, value),
+  );
+}
 
 /** Whether a scheduler could run a job as its options ask. */
-export function isSchedulable({ isDeterministic }: ProgramTraits, options: MapOptions): boolean {
+export function isSchedulable(traits: ProgramTraits, options: MapOptions): boolean {
   const { limits, measured } = options;
   const hasMarketPlan = (measured?.segments ?? measured?.trial) !== undefined;
-  return (isDeterministic ? !hasMarketPlan : limits?.steps === undefined) && honours(options);
+  return (traits.isDeterministic ? !hasMarketPlan : limits?.steps === undefined) && honours(traits, options);
 }
 
 /** Requested checks of WebAssembly are computed by its user's own computer, which only the market's jobs can do. */

@@ -2,7 +2,7 @@
 import { FEW_TASKS } from "../../requester/plan/unmeasured.ts";
 import { LEAST_FAILURES, trialFailure } from "../../requester/submit/first-tasks.ts";
 import { hasFailed } from "../../requester/verify/comparison.ts";
-import { countScheduledTasks, listScheduledJobs } from "../../scheduler/job-list.ts";
+import { countScheduledTasks, findScheduledJob } from "../../scheduler/job-list.ts";
 import type { ScheduledResult } from "./job-codec.ts";
 
 export class FirstFailures {
@@ -36,7 +36,7 @@ export class FirstFailures {
 
   /** Tasks start in order. Without an answer, the job goes on. */
   async #countStarted(signal: AbortSignal): Promise<number> {
-    const [job] = await listScheduledJobs(this.#validator, { prefix: this.#job, limit: 1 }, signal).catch(() => []);
+    const job = await findScheduledJob(this.#validator, this.#job, signal).catch(() => undefined);
     if (job === undefined) return Number.POSITIVE_INFINITY;
     const { done, running } = countScheduledTasks(job);
     return done + running;

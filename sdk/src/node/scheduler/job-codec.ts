@@ -67,7 +67,8 @@ export class JobCodec {
     const { client, name, isPrivate, signal } = this.#parts;
     await recordAccount(client, signal);
     if (!isPrivate) return this.describe(work);
-    const envelope = await (await encryption()).createJobEnvelope(client, name, await this.describe(work), signal);
+    const content = { job: name, description: await this.describe(work), readers: work.readers };
+    const envelope = await (await encryption()).createJobEnvelope(client, content, signal);
     return new Payloads(this.storage).encode({ type: "envelope" }, envelope, signal);
   }
 

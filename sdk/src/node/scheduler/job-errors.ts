@@ -15,6 +15,7 @@ const HINTS: Partial<Record<RefusalCode, string>> = {
     "Repeat the command with a larger budget. With the same --out, it computes only the missing results.",
   JOB_PRIVATE: "Ask the job's user for its results.",
   JOB_UNKNOWN: "Repeat the job's command to compute its results again.",
+  RUN_OUT_OF_BUDGET: "`conun job fund JOB AMOUNT` continues it. It keeps its results and checkpoints.",
 };
 
 /** Undefined if each task has its result. */

@@ -1,5 +1,6 @@
 import { eitherSignal, sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
+import type { Written } from "../../client/write.ts";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
@@ -12,27 +13,34 @@ import { weiOfThreadMicros } from "../../protocol/thread-hours.ts";
 import type { Cancelled, Job, ResultsOptions, Settled, WaitOptions } from "../../requester/job.ts";
 import type { Replay } from "../../requester/local/replay.ts";
 import type { LogEntry, LogOptions } from "../../requester/logs/types.ts";
-import type { TaskInput } from "../../requester/plan/inputs.ts";
 import { loadOutput } from "../../requester/pools/stored-results.ts";
 import { warn } from "../../requester/request/accept.ts";
 import type { JobOutcome, JobRunOptions } from "../../requester/run/job-run.ts";
 import { OffMarketJob } from "../../requester/run/off-market-job.ts";
 import type { JobReceipt } from "../../requester/settle/receipt.ts";
+import type { Explanation } from "../../requester/track/explain.ts";
 import type { TaskResult } from "../../requester/track/outputs.ts";
 import type { Progress } from "../../requester/track/progress.ts";
 import { StallTimeouts } from "../../requester/track/waiting.ts";
 import type { PoolVerdict } from "../../requester/verify/options.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
-import { type JobSummary, listScheduledJobs, stopScheduledJob } from "../../scheduler/job-list.ts";
+import {
+  fundScheduledJob,
+  type JobSummary,
+  listScheduledJobs,
+  requireFundable,
+  stopScheduledJob,
+} from "../../scheduler/job-list.ts";
 import { describeObstacle } from "../../scheduler/obstacles.ts";
 import { readScheduledLogs } from "../../scheduler/read-logs.ts";
+import { readTaskReport } from "../../scheduler/task-list.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { type CheckTally, withComparison } from "./check-options.ts";
 import type { ScheduledResult } from "./job-codec.ts";
-import { progressOf, receiptOf, specOf, taskResultOf } from "./market-terms.ts";
-import { readResults } from "./read-results.ts";
+import { explanationOf, noTransaction, progressOf, receiptOf, specOf, taskResultOf } from "./market-terms.ts";
+import { locateTask, readResults } from "./read-results.ts";
 import { replayTask } from "./replay-task.ts";
 import type { ResultFeed } from "./result-feed.ts";
 import type { Work } from "./task-terms.ts";
@@ -48,8 +56,6 @@ export interface SchedulerAccess {
 /** What only the process that has submitted a job has. */
 export interface Submitted extends Work {
   readonly feed?: ResultFeed | undefined;
-  /** Only those of an array are kept. */
-  readonly inputs?: readonly TaskInput[] | undefined;
 }
 
 /** The pause between two looks at a job grows from the first time to the last. */
@@ -130,14 +136,27 @@ export class JobHandle extends OffMarketJob {
     yield* readScheduledLogs(this.client, validator, job, { ...options, signal: this.#orClosed(options.signal) });
   }
 
-  override async replay(task: number, { signal }: AbortOptions = {}): Promise<Replay> {
-    this.requireTask(task);
-    const input = this.#work?.inputs?.[task];
-    if (input !== undefined) return replayTask(this.#work as Work, task, input, { ...this.#access, signal });
-    throw this.unavailable(
-      "replay",
-      "Only the job that `map` has returned for an array has it. `logs` shows a task's log.",
+  override async explain(task: number, options: AbortOptions = {}): Promise<Explanation> {
+    const [attempt, index] = await this.#locate(task, options);
+    const report = await this.#patiently(
+      (signal) => readTaskReport(this.#access.validator, attempt, index, signal),
+      options,
     );
+    return explanationOf(await this.#read(options), task, report);
+  }
+
+  override async replay(task: number, options: AbortOptions = {}): Promise<Replay> {
+    const [attempt, index] = await this.#locate(task, options);
+    return { ...(await replayTask(attempt, index, { ...this.#access, signal: this.#orClosed(options.signal) })), task };
+  }
+
+  override async fund(amount: bigint, { signal }: AbortOptions = {}): Promise<Written<"market">> {
+    const job = await this.#read({ signal });
+    requireFundable(job);
+    // That connection may have heard of the pause already.
+    if (job.isPaused && this.#work?.feed?.isUnread) await this.#work.feed.leave();
+    await fundScheduledJob(this.#access.validator, this.#last, amount, this.#orClosed(signal));
+    return { receipt: noTransaction(this.client), events: [] };
   }
 
   override async run({ policy, emit, signal: given, onAnswer }: JobRunOptions): Promise<JobOutcome> {
@@ -210,6 +229,11 @@ export class JobHandle extends OffMarketJob {
   #billOf(job: JobSummary): Settled {
     const spent = weiOfThreadMicros(job.micros);
     return { spent, refunded: 0n, receipt: receiptOf(this.client, this.spec, job) };
+  }
+
+  #locate(task: number, { signal }: AbortOptions): ReturnType<typeof locateTask> {
+    this.requireTask(task);
+    return locateTask(this.attempts, task, { ...this.#access, signal: this.#orClosed(signal) });
   }
 
   #requireWork(member: string): Work {

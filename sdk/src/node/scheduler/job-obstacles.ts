@@ -5,7 +5,7 @@ import { warn } from "../../requester/request/accept.ts";
 import { billedThreadsOf, type Obstacle } from "../../scheduler/messages.ts";
 import { describeObstacle } from "../../scheduler/obstacles.ts";
 import { requireFittingMachine } from "./fitting-machine.ts";
-import { termsOf, type Work } from "./task-terms.ts";
+import { paidResourcesOf, type Work } from "./task-terms.ts";
 
 /** Warns that the job waits. @throws If waiting cannot help. */
 export async function explainObstacle(
@@ -15,7 +15,7 @@ export async function explainObstacle(
   detail: string | undefined,
 ): Promise<void> {
   if (obstacle === "quota") {
-    const { resources } = termsOf(work);
+    const resources = paidResourcesOf(work);
     const hours = Number(((billedThreadsOf(resources) * resources.seconds) / 3_600).toPrecision(2));
     throw failure("QUOTA_EXCEEDED", `A task may use ${hours} thread-hours, which is more than is left of your quota.`, {
       hint: "Lower its time limit with --seconds, or ask the lab's administrator for a larger quota.",

@@ -6,7 +6,7 @@ import type { JobSummary } from "../../scheduler/job-list.ts";
 import type { Resources } from "../../scheduler/messages.ts";
 import { type Decoded, Payloads, storageUrlOf } from "../../scheduler/payloads.ts";
 import { splitInput } from "../../scheduler/task-input.ts";
-import { type RetryPage, readRetryPage } from "../../scheduler/task-list.ts";
+import { type RetryPage, readRetryPage, readTaskReport } from "../../scheduler/task-list.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import { fetchProgram } from "../../storage/read/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
@@ -18,7 +18,7 @@ interface Opened {
   readonly description: Uint8Array;
 }
 
-/** What a retry needs of a scheduler's job: its program, and the tasks whose inputs the server keeps. */
+/** What a retry or a replay needs of a scheduler's job: its program, and the tasks whose inputs the server keeps. */
 export class KeptTasks {
   readonly #client: Client;
   readonly #validator: string;
@@ -54,21 +54,31 @@ export class KeptTasks {
 
   /** The inputs of some tasks in the order of their indexes, each with its seed. */
   async *inputs(wanted: ReadonlySet<number>): AsyncGenerator<TaskInput> {
-    const { payloads } = await this.#open();
     let found = 0;
     for await (const { index, input } of this.#tasks()) {
       if (!wanted.has(index)) continue;
-      const payload = await payloads.decode("input", Buffer.from(input, "base64"), this.#signal);
-      const { description, region } = await splitInput(payload);
-      if (description !== undefined) {
-        throw failure("ARGUMENT_INVALID", "The steps of a workflow cannot be retried with this command.", {
-          hint: "Run the workflow again; it repeats only the missing steps.",
-        });
-      }
       found++;
-      yield parseInputRegion(region);
+      yield parseInputRegion(await this.#regionOf(input));
     }
     if (found < wanted.size) throw failure("JOB_UNKNOWN", "The server has just deleted the inputs of these tasks.");
+  }
+
+  /** @throws ConunError `JOB_UNKNOWN` if the server has deleted its input. */
+  async task(index: number): Promise<{ readonly region: Uint8Array; readonly resources: Resources }> {
+    const { kept } = await readTaskReport(this.#validator, this.#job, index, this.#signal);
+    if (kept !== undefined) return { region: await this.#regionOf(kept.input), resources: kept.resources };
+    const hint = "The server deletes inputs together with the job's results.";
+    throw failure("JOB_UNKNOWN", `The server no longer keeps the input of task ${index}.`, { hint });
+  }
+
+  async #regionOf(input: string): Promise<Uint8Array> {
+    const { payloads } = await this.#open();
+    const payload = await payloads.decode("input", Buffer.from(input, "base64"), this.#signal);
+    const { description, region } = await splitInput(payload);
+    if (description === undefined) return region;
+    throw failure("ARGUMENT_INVALID", "The steps of a workflow cannot be retried or replayed with this command.", {
+      hint: "Run the workflow again; it repeats only the missing steps.",
+    });
   }
 
   #open(): Promise<Opened> {

@@ -6,9 +6,14 @@ import { type Hex, type JobId, NOBODY, type ResultRoot, ZERO_HASH } from "../../
 import { weiOfThreadMicros } from "../../protocol/thread-hours.ts";
 import type { JobReceipt } from "../../requester/settle/receipt.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
+import type { Explanation } from "../../requester/track/explain.ts";
 import type { TaskResult } from "../../requester/track/outputs.ts";
 import type { Progress } from "../../requester/track/progress.ts";
 import { countScheduledTasks, hasEnded, type JobSummary } from "../../scheduler/job-list.ts";
+import { WITHDRAWN } from "../../scheduler/messages.ts";
+import { describeObstacle } from "../../scheduler/obstacles.ts";
+import type { TaskReport } from "../../scheduler/task-list.ts";
+import type { TxReceipt } from "../../transactions/record.ts";
 import type { Work } from "./task-terms.ts";
 
 /** What only the market has, or only the process that has submitted the job knows, is zero. */
@@ -74,3 +79,31 @@ export function receiptOf({ chainId, deployment }: Client, spec: JobSpec, job: J
 export function taskResultOf<Result extends StreamResult>(result: Result): Result & TaskResult {
   return { ...result, batch: BigInt(result.index), root: ZERO_HASH as ResultRoot, final: true };
 }
+
+export function explanationOf(job: JobSummary, task: number, report: TaskReport): Explanation {
+  const result = "result" in report && report.result.code !== WITHDRAWN ? report.result : undefined;
+  const machines = "machines" in report ? report.machines : result ? [result.machine] : [];
+  const paid = weiOfThreadMicros(result?.micros ?? 0);
+  const [stage, waitsFor] = stageOf(job, report);
+  const status = stage === "settled" || stage === "refunded" ? stage : "open";
+  const untold = { stepPrice: undefined, resultRoot: undefined, totalSteps: undefined, assignments: [] };
+  const place = { batch: BigInt(task), firstTask: BigInt(task), count: 1, round: 0, slots: 1, committed: 0 };
+  return { task, batch: { ...place, ...untold, status, paid }, stage, waitsFor, timeline: [], paid, machines };
+}
+
+function stageOf(job: JobSummary, report: TaskReport): [stage: Explanation["stage"], waitsFor: string] {
+  if ("result" in report) {
+    if (report.result.code === WITHDRAWN) return ["refunded", "Nothing: its program has withdrawn it."];
+    return ["settled", `Nothing: ${report.result.machine} has computed it.`];
+  }
+  if (report.machines.length > 0) return ["claimed", `Its result from ${report.machines.join(" or ")}.`];
+  if (job.isPaused) return ["waiting", "A larger budget."];
+  if (job.status === "closing" || job.status === "cancelled") return ["refunded", "Nothing: the job was cancelled."];
+  return ["waiting", job.obstacle ? `Its turn; ${describeObstacle(job.obstacle, job.detail)}.` : "A free thread."];
+}
+
+/** Stands for a change that needs no transaction. */
+export const noTransaction = ({ address = NOBODY }: Client): TxReceipt => ({
+  ...{ hash: ZERO_HASH, blockHash: ZERO_HASH, blockNumber: 0, logs: [], from: address, nonce: 0, replaced: 0 },
+  ...{ blockTime: Math.floor(Date.now() / 1000), gasUsed: 0n, gasPrice: 0n, cost: 0n },
+});

@@ -40,8 +40,26 @@ export async function* readResults(attempts: readonly JobSummary[], reading: Rea
       }
     } catch (error) {
       signal.throwIfAborted();
-      const isMadeUp = (isContinued || !isLast) && hasCode(error, "BUDGET_TOO_SMALL");
+      const isMadeUp = (isContinued || !isLast) && hasCode(error, "BUDGET_TOO_SMALL", "RUN_OUT_OF_BUDGET");
       if (!isMadeUp && !hasCode(error, "NO_MATCH")) throw error;
     }
   }
+}
+
+/** The attempt that has a task's result, or else the last one, with the task's index in it. */
+export async function locateTask(
+  attempts: readonly JobSummary[],
+  task: number,
+  reading: Reading,
+): Promise<[attempt: JobSummary, index: number]> {
+  let index = task;
+  for (const job of attempts.slice(0, -1)) {
+    let before = 0;
+    for await (const result of readResults([job], { ...reading, check: { share: 0 }, isContinued: true })) {
+      if (result.index === index) return [job, index];
+      if (result.index < index) before++;
+    }
+    index -= before;
+  }
+  return [attempts.at(-1) as JobSummary, index];
 }

@@ -24,9 +24,9 @@ import { explainObstacle } from "./job-obstacles.ts";
 import { type UploadedFiles, withUploadedFiles } from "./job-uploads.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
-import { budgetOf, termsOf, type Work } from "./task-terms.ts";
+import { budgetOf, paidResourcesOf, termsOf, type Work } from "./task-terms.ts";
 
-export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "continues"> {
+export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "continues" | "readers"> {
   readonly program: LoadedProgram;
   /** The signal cancels the job, or detaches this client from it. */
   readonly options: MapOptions;
@@ -38,6 +38,8 @@ export interface ScheduledJobParts extends ResultReceiverParts, Pick<Work, "cont
   readonly isChecked?: boolean;
   /** Whether it gets tasks with programs and limits of their own. */
   readonly isMixed?: boolean;
+  /** Whether its tasks may be bundles of calls. */
+  readonly isBundled?: boolean;
 }
 
 /** A task with a program and limits of its own. */
@@ -210,7 +212,7 @@ export class ScheduledJob {
   }
 
   async #open(): Promise<void> {
-    const { validator, options, isChecked = true, isMixed } = this.#parts;
+    const { validator, options, isChecked = true, isMixed, isBundled } = this.#parts;
     const { signal } = this.#cancelled;
     const description = await this.#codec.describeJob(this.#parts);
     signal.throwIfAborted();
@@ -218,6 +220,7 @@ export class ScheduledJob {
       name: this.id,
       description,
       isMixed,
+      isBundled,
       title: options.private ? "" : (options.name ?? "").slice(0, SCHEDULER_LIMITS.titleLength),
       isPrivate: options.private,
       budget: budgetOf(options),
@@ -295,7 +298,7 @@ export class ScheduledJob {
 
   #resourcesOf(number: number): Resources {
     const own = this.#own.get(number);
-    return own === undefined ? this.#resources : termsOf(own).resources;
+    return own === undefined ? this.#resources : paidResourcesOf(own);
   }
 
   #refuse(number: number, error: unknown): void {

@@ -53,7 +53,7 @@ export class ScheduledPipelines implements PipelineScheduler {
     if (access === undefined) return undefined;
 
     const found = await Promise.all(placed.map(({ key }) => findAttempts(access.validator, key, options.signal)));
-    const stamp = await stampOf(inputs(), options.signal);
+    const { digest: stamp } = await stampOf(inputs(), options.signal);
     const [other] = placed.flatMap(
       ({ key }, place) => found[place]?.filter(({ name }, attempt) => name !== attemptId(key, attempt, stamp)) ?? [],
     );

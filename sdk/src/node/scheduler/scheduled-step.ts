@@ -11,7 +11,7 @@ import { SEARCHED } from "../../requester/plan/input-secrets.ts";
 import { readTask, seeded, type TaskInput, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
 import { runJob } from "../../requester/run/run-job.ts";
 import type { RunConnection, RunEvent, RunSummary } from "../../requester/run/types.ts";
-import type { JobSummary } from "../../scheduler/job-list.ts";
+import { type JobSummary, stopScheduledJob } from "../../scheduler/job-list.ts";
 import { JobHandle, type SchedulerAccess, type Submitted } from "./job-handle.ts";
 import { afterTrial, completed } from "./lab-scheduler.ts";
 import { readResults } from "./read-results.ts";
@@ -110,13 +110,22 @@ export class ScheduledStep {
         if (refused !== undefined && share <= refused.rest) throw refused.error;
         return await this.#finish(share);
       } catch (error) {
-        if (refused !== undefined || !hasCode(error, "BUDGET_TOO_SMALL")) throw error;
+        if (!hasCode(error, "BUDGET_TOO_SMALL", "RUN_OUT_OF_BUDGET")) throw error;
+        const usedUp = hasCode(error, "RUN_OUT_OF_BUDGET") ? this.#usedUp() : error;
+        if (refused !== undefined) throw usedUp;
         await this.#refresh();
-        refused = { error, rest: rest() };
+        refused = { error: usedUp, rest: rest() };
       } finally {
         purse.giveBack(rest());
       }
     }
+  }
+
+  #usedUp(): Error {
+    const hint = "Run it again with a larger budget. It computes only the missing results.";
+    return failure("BUDGET_TOO_SMALL", `Step ${this.#step.place + 1}: nothing is left of the pipeline's budget.`, {
+      hint,
+    });
   }
 
   async #finish(budget: bigint): Promise<RunSummary> {
@@ -144,7 +153,10 @@ export class ScheduledStep {
     const { access, stamp, options } = this.#shared;
     const { key, place } = this.#step;
     const { program } = this.#work;
-    if (budget <= 0n) throw failure("BUDGET_TOO_SMALL", `Step ${place + 1}: nothing is left of the pipeline's budget.`);
+    if (budget <= 0n) throw this.#usedUp();
+    // Its successor numbers the tasks that it lacks, so `job fund` must not continue it any more.
+    const last = this.#attempts.at(-1);
+    if (last?.isPaused) await stopScheduledJob(access.validator, last, { now: true, signal: options.signal });
     const earlier = this.#attempts.filter(({ status }) => status === "cancelled");
     const reading = {
       ...access,

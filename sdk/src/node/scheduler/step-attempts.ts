@@ -12,19 +12,24 @@ const halfOf = (...parts: readonly (string | number)[]): string =>
 
 const prefixOf = (key: string, attempt: number): string => `0x${halfOf("conun/v1/step", key, attempt)}`;
 
-/** @param attempt Counts a step's jobs from 0. @param stamp From {@link stampOf}. */
+/** @param attempt Counts a step's jobs from 0. @param stamp Identifies the work. */
 export const attemptId = (key: string, attempt: number, stamp: string): JobId =>
   (prefixOf(key, attempt) + halfOf(key, stamp)) as JobId;
 
-export async function stampOf(inputs: TaskInputs, signal: AbortSignal | undefined): Promise<string> {
+export async function stampOf(
+  inputs: TaskInputs,
+  signal: AbortSignal | undefined,
+): Promise<{ readonly digest: string; readonly tasks: number }> {
+  let tasks = 0;
   const digest = createHash("sha256");
   for await (const input of inputs) {
     signal?.throwIfAborted();
+    tasks++;
     const { stdin, args = [], seed = "" } = await readTask(toTask(input));
     const seedText = typeof seed === "string" ? seed.slice(2).toLowerCase() : Buffer.from(seed).toString("hex");
     digest.update(JSON.stringify([args, seedText, stdin.length])).update(stdin);
   }
-  return digest.digest("hex");
+  return { digest: digest.digest("hex"), tasks };
 }
 
 /** The jobs of a step, oldest first. Only a cancelled one has a successor. */

@@ -7,7 +7,7 @@ import type { JobId } from "../../protocol/primitives.ts";
 import type { TaskInput, TaskInputs } from "../../requester/plan/inputs.ts";
 import { MEASURED_TASKS } from "../../requester/plan/measuring.ts";
 import { afterPosting } from "../../requester/posting/submit.ts";
-import { type JobSummary, listScheduledJobs } from "../../scheduler/job-list.ts";
+import { findScheduledJob, type JobSummary } from "../../scheduler/job-list.ts";
 import type { SchedulerAccess, Submitted } from "./job-handle.ts";
 import { ResultFeed } from "./result-feed.ts";
 import { newJobId, ScheduledJob } from "./scheduled-job.ts";
@@ -40,8 +40,9 @@ export async function findOwnJob(
   prefix: string,
   signal: AbortSignal | undefined,
 ): Promise<JobSummary | undefined> {
-  const list = (): Promise<JobSummary[]> => listScheduledJobs(validator, { prefix, limit: 1 }, signal);
-  const [job] = await throughOutage(list, signal, { seconds: LAB_OUTAGE_SECONDS });
+  const job = await throughOutage(() => findScheduledJob(validator, prefix, signal), signal, {
+    seconds: LAB_OUTAGE_SECONDS,
+  });
   return job?.isOwn ? job : undefined;
 }
 

@@ -232,7 +232,7 @@ export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "s
   return { pages: BigInt(Math.ceil(memoryBytes / WASM_PAGE_BYTES)), outputBytes: BigInt(outputBytes) };
 }
 
-const stepsIn = (seconds: number): bigint => min(BigInt(Math.ceil(seconds)) * MODEST_STEPS, PROVABLE_STEPS);
+export const stepsIn = (seconds: number): bigint => min(BigInt(Math.ceil(seconds)) * MODEST_STEPS, PROVABLE_STEPS);
 
 /** Most steps that a task gets where the requester names none: what the market takes, unless a time is named. */
 export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigint =>

@@ -9,9 +9,7 @@ export abstract class OffMarketJob extends Job {
   override readonly state = this.#refusing("state");
   override readonly manifest = this.#refusing("manifest");
   override readonly inputs = this.#refusing("inputs");
-  override readonly explain = this.#refusing("explain");
   override readonly resultsOf = this.#refusing("resultsOf");
-  override readonly fund = this.#refusing("fund");
   override readonly recheck = this.#refusing("recheck");
   override readonly contestable = this.#refusing("contestable");
   override readonly verify = this.#refusing("verify");

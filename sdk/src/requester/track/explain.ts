@@ -32,6 +32,8 @@ export interface Explanation {
   readonly timeline: readonly TimelineEntry[];
   /** Wei of CON that left the budget for its batch. */
   readonly paid: bigint;
+  /** In a job of a lab's scheduler: the machines that run it or ran it. Such a task has no timeline of transactions. */
+  readonly machines?: readonly string[];
 }
 
 type Sentences = { readonly [N in MarketEvent["name"]]?: (event: MarketEvent<N>, judged?: boolean) => string };

@@ -32,6 +32,7 @@ import { inspect, refuseEdited } from "../results/own-files.ts";
 import { checkFolder, isUnused } from "../results/results.ts";
 import { isEditedTable } from "../results/table-file.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
+import { scheduledIdOf } from "../scheduler/key.ts";
 import { planClearance } from "./clearance.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
 import { digestOf, programIdentity, taskKey, withoutProcessors } from "./identity.ts";
@@ -96,14 +97,16 @@ export async function planRerun(
   if (latestRun(state).command === undefined && folder.holdsResults(state)) return whole;
 
   const waiting = wait ? options : { ...options, final: false };
-  const keyed = options.key === undefined ? undefined : await conun.find(options.key, { signal });
-  const resumed = await resumedJob(state, command, keyed?.id);
+  const { key } = options;
+  const keyed =
+    key === undefined ? key : ((await scheduledIdOf(conun, key, signal)) ?? (await conun.find(key, { signal }))?.id);
+  const resumed = await resumedJob(state, command, keyed);
   if (resumed !== undefined) {
     const earlier = await refreshReused(context, conun, out, waiting, resumed);
     return { command, out, state, earlier, resumed, tasks: recordedSelection(state, resumed) };
   }
   // Posting compares the key's job with all inputs. If it is an earlier job of this folder, its results come back.
-  if (keyed !== undefined) return runIndex(state, keyed.id) < 0 ? whole : { ...whole, out, state };
+  if (keyed !== undefined) return runIndex(state, keyed) < 0 ? whole : { ...whole, out, state };
   await folder.requireNoWriter();
   const mayReuse = program.traits.mounts === undefined || options.reuseMounted === true;
   if (!mayReuse) context.out.note("all tasks run again, because mounted data may have changed; see --reuse-mounted");

@@ -12,7 +12,7 @@ export async function cancelScheduled(context: Context, job: FoundJob, now: bool
   const { out, dryRun, signal } = context;
   const { id: jobId, user, status } = job;
   const facts = { ok: true, jobId, user, alreadyClosed: hasEnded(job) || status === "closing" };
-  if (hasEnded(job)) return out.result({ ...facts, running: 0 }, "had already ended");
+  if (hasEnded(job) && !job.isPaused) return out.result({ ...facts, running: 0 }, "had already ended");
   if (dryRun) return out.result({ ...facts, dryRun }, "would be cancelled\nnothing was sent (--dry-run)");
   const whose = job.isOwn ? "" : ` of ${user}`;
   const effect = now ? "The work of its running tasks is lost." : LAB_WORDS.runsOn;

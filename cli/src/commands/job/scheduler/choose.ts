@@ -4,7 +4,7 @@ import { readNames } from "@conun/sdk/internal/status";
 import { honours, isSchedulable, needsOwnChecks, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
-import { type AppendOptions, isForOneJob } from "../append.ts";
+import type { AppendOptions } from "../append.ts";
 import type { Lab } from "../last-lab.ts";
 import { estimateOptions } from "../options.ts";
 import { mayFail } from "../plan/may-fail.ts";
@@ -13,7 +13,7 @@ import { describeEmptiness, describeFailures, describeSameness, requireAble } fr
 import { withInputNumbers } from "../record/task-numbers.ts";
 import type { JobOrder } from "../submit/post.ts";
 
-type Order = Pick<JobOrder, "indexes" | "inputs" | "program" | "reused"> & { readonly options: AppendOptions };
+export type Order = Pick<JobOrder, "indexes" | "inputs" | "program" | "reused"> & { readonly options: AppendOptions };
 
 /** A command's options as the scheduler's job takes them. */
 export function scheduledOptions({ options, reused }: Pick<Order, "options" | "reused">): MapOptions {
@@ -28,13 +28,16 @@ export function scheduledOptions({ options, reused }: Pick<Order, "options" | "r
  */
 export async function labFor(context: Context, conun: Conun, order: Order): Promise<Lab | undefined> {
   const { program, options } = order;
-  const { check: share, ...others } = options;
-  if (context.dryRun || isForOneJob(others) || needsOwnChecks(program.traits, { share })) return undefined;
+  const { check: share, key } = options;
+  if (context.dryRun || needsOwnChecks(program.traits, { share })) return undefined;
   const chosen = scheduledOptions(order);
-  if (!honours(chosen)) return undefined;
+  if (!honours(program.traits, chosen)) return undefined;
   const names = await readNames(conun.client, context.signal);
   const validator = schedulerOf(names.directory, chosen.pool);
   if (validator === undefined) return undefined;
+  if (key !== undefined && options.append !== undefined) return undefined;
+  // A key that an earlier job has on the market stays there.
+  if (key !== undefined && conun.address !== undefined && (await conun.find(key, context))) return undefined;
   const measured = program.traits.isDeterministic ? await tryHere(context, conun, order, chosen) : undefined;
   return isSchedulable(program.traits, { ...chosen, measured })
     ? { conun, names, validator, program, measured }

@@ -17,7 +17,8 @@ import type { FoundJob } from "./find.ts";
 import { SHARED } from "./share.ts";
 import { guaranteeFor } from "./source.ts";
 
-export function standingOfScheduled({ status, machines }: JobSummary): Standing {
+export function standingOfScheduled({ status, machines, isPaused }: JobSummary): Standing {
+  if (isPaused) return "paused";
   if (status === "finished") return "done";
   if (status === "cancelled") return "cancelled";
   return machines.length > 0 ? "running" : "waiting";

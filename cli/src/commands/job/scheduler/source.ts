@@ -62,7 +62,7 @@ export const failureHint = (jobId: string): string =>
   `\`${COMMAND} job logs ${shortId(jobId)} TASK\` shows a task's log. \`${COMMAND} job retry ${shortId(jobId)} --failed\` runs the failed tasks again, with other limits if you give some. If you fix the script, command or environment, repeat \`job map\` with the same --out.`;
 
 /** The ways in which a job ends before each task has a result, or in which its results are gone. */
-export const ENDINGS = ["BUDGET_TOO_SMALL", "NO_MATCH", "JOB_UNKNOWN"];
+export const ENDINGS = ["BUDGET_TOO_SMALL", "RUN_OUT_OF_BUDGET", "NO_MATCH", "JOB_UNKNOWN"];
 
 type CheckFlags = Pick<WaitingOptions, "check" | "compare" | "compareIgnore" | "tolerance"> & {
   readonly confidence?: number | undefined;
@@ -71,6 +71,10 @@ type CheckFlags = Pick<WaitingOptions, "check" | "compare" | "compareIgnore" | "
 /** A job that the server already has. A task that this machine has retried gets the result of its last retry. */
 export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
   const { id, tasks, names, isPrivate } = job;
+  if (job.isBundled) {
+    const message = `Job ${shortId(id)} belongs to an executor, whose calls share tasks, so only its futures have the results.`;
+    throw failure("ARGUMENT_INVALID", message, { hint: "For a job that you can come back to, use `conun.map`." });
+  }
   let goesOn = true;
   let tally = NO_CHECKS;
   const noteEnd = (error: unknown): never => {
@@ -143,6 +147,14 @@ interface Waiting {
   readonly out?: string | undefined;
 }
 
+/** Its signal aborts with `TIMED_OUT` after the seconds of `--timeout`. */
+export function waitingLimit(seconds: number | undefined): Disposable & { readonly signal: AbortSignal } {
+  const late = new AbortController();
+  const giveUp = (): void => late.abort(failure("TIMED_OUT", `The job has not ended within ${seconds} s.`));
+  const timer = seconds === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * seconds, 2 ** 31 - 1));
+  return { signal: late.signal, [Symbol.dispose]: () => clearTimeout(timer) };
+}
+
 /**
  * Follows a job to its end.
  *
@@ -155,9 +167,7 @@ export async function awaitEnd(
   { timeout, out }: Waiting,
   follower: Follower,
 ): Promise<unknown> {
-  const late = new AbortController();
-  const giveUp = (): void => late.abort(failure("TIMED_OUT", `The job has not ended within ${timeout} s.`));
-  using _ = timeout === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * timeout, 2 ** 31 - 1));
+  using late = waitingLimit(timeout);
   const signal = AbortSignal.any([context.signal, late.signal]);
   const cause = await job.follow({ ...context, signal }, follower).catch((error: unknown) => error);
   if (cause !== undefined && job.goesOn())

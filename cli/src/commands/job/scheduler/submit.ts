@@ -9,12 +9,11 @@ import {
   newJobId,
   requireFittingMachine,
   ScheduledJob,
-  termsOf,
+  type Work,
 } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { scheduledPlan } from "../../../lab/plan.ts";
 import { comparisonOf } from "../containers/compare.ts";
 import { shortId } from "../job-id.ts";
 import type { Lab } from "../last-lab.ts";
@@ -25,6 +24,8 @@ import { checkDestination, type JobOrder } from "../submit/post.ts";
 import { forgetJob, postingStore, type ScheduledPosting, scheduledStore } from "../submit/unfinished.ts";
 import { labFor, scheduledOptions } from "./choose.ts";
 import { type FoundJob, findScheduled } from "./find.ts";
+import { keyedFor } from "./key.ts";
+import { planText } from "./plan.ts";
 import { type Follower, type ResultSource, watched } from "./source.ts";
 
 export interface Submission extends ResultSource {
@@ -44,35 +45,33 @@ export async function prepareScheduled(
 ): Promise<Submission | undefined> {
   const { program, inputs, options } = order;
   const seed = order.seed?.value ?? 0n;
-  // Results are final as they arrive, and the commands keep their own time.
-  const { timeout: _timeout, final: _final, ...ofJob }: JobOptions & WaitingOptions = options;
-  if ((await postingStore(conun.client, order, seed).read()) !== undefined) return undefined;
-  const lab = await labFor(context, conun, { ...order, options: { ...ofJob, seed } });
-  if (lab === undefined) return undefined;
+  const ofJob: JobOptions & WaitingOptions = { ...options, seed };
+  if (context.dryRun || (await postingStore(conun.client, order, seed).read()) !== undefined) return undefined;
   const store = scheduledStore(conun.client, order, seed);
   const stamp = inputs.stamp(0, inputs.count);
   const earlier = await unchanged(context, await store.read(), stamp);
-  const found = earlier && (await findScheduled(context, conun, earlier.jobId));
-  if (found !== undefined) context.out.note("this command was interrupted earlier: resuming its job");
+  const work = { program, options: { ...scheduledOptions({ ...order, options: ofJob }), signal: context.signal } };
+  const keyed = options.key === undefined ? undefined : await keyedFor(conun, work, inputs.read);
+  const known = keyed === undefined ? earlier?.jobId : keyed.found?.name;
+  const found = known === undefined ? undefined : await findScheduled(context, conun, known);
+  if (found !== undefined && !keyed) context.out.note("this command was interrupted earlier: resuming its job");
   if (found !== undefined && found.status !== "open") {
     context.out.note(`job ${shortId(found.id)}`);
-    return { ...watched({ ...found, tasks: inputs.count }, options), store: () => requireUncancelled(found) };
+    const source = watched({ ...found, tasks: inputs.count }, options);
+    return { ...source, store: async () => (keyed ? undefined : requireUncancelled(found)) };
   }
 
-  await checkDestination(order, (earlier ?? order.reused) !== undefined);
-  const work = { program, options: { ...scheduledOptions(order), measured: lab.measured, signal: context.signal } };
+  const lab = await labFor(context, conun, { ...order, options: ofJob });
+  if (lab === undefined) return undefined;
+  await checkDestination(order, (earlier ?? keyed ?? order.reused) !== undefined);
   await requireFittingMachine(conun.client, work);
-  const readers = options.private ? await readersOf(lab, context.signal) : [];
-  const plan = { tasks: inputs.count, budget: options.budget, share: ofJob.check, readers };
-  context.out.note(
-    scheduledPlan({ ...termsOf(work), isDeterministic: program.traits.isDeterministic, ...plan }, lab.names),
-    "plan",
-  );
-  const { jobId } = earlier ?? (await store.add({ jobId: newJobId(), stamp }));
+  const readers = options.private ? await readersOf(lab, context.signal) : undefined;
+  context.out.note(planText(lab, order, readers), "plan");
+  const jobId = keyed?.id ?? (earlier ?? (await store.add({ jobId: newJobId(), stamp }))).jobId;
   await order.seed?.markUsed();
   await updateRecord(jobId, { seed: String(seed) });
   const { compare } = await comparisonOf(jobId, ofJob, context.signal);
-  return submission(lab, order, jobId, compare);
+  return submission(lab, { ...order, readers }, jobId, compare);
 }
 
 async function readersOf({ conun, names }: Lab, signal: AbortSignal): Promise<NonNullable<Estimate["readers"]>> {
@@ -80,8 +79,8 @@ async function readersOf({ conun, names }: Lab, signal: AbortSignal): Promise<No
   return getJobReaders(conun.client, names.directory?.pool?.id ?? 0, signal);
 }
 
-async function requireUncancelled({ id, status }: FoundJob): Promise<void> {
-  if (status !== "closing" && status !== "cancelled") return;
+async function requireUncancelled({ id, status, isPaused }: FoundJob): Promise<void> {
+  if (isPaused || (status !== "closing" && status !== "cancelled")) return;
   await forgetJob(id);
   throw failure("NO_MATCH", `Job ${shortId(id)} was cancelled.`, { hint: "Repeat the command to begin a new job." });
 }
@@ -101,7 +100,7 @@ async function unchanged(
 
 function submission(
   { conun, names, validator, program, measured }: Lab,
-  order: JobOrder,
+  order: JobOrder & Pick<Work, "readers">,
   id: ResultSource["id"],
   compare: Checking["compare"],
 ): Submission {
@@ -124,6 +123,7 @@ function submission(
       ...parts,
       id,
       continues: order.continues,
+      readers: order.readers,
       isDetachable: true,
       isChecked: options.check !== 0,
       check: { share: options.check, wait: !takesCorrections },

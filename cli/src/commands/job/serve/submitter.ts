@@ -5,7 +5,6 @@ import { type AddedTask, fitProgram, isSchedulable, MixedJob, schedulerOf } from
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { toJson } from "../../../output/output.ts";
-import { isForOneJob } from "../append.ts";
 import { checkedOptions } from "../containers/settings.ts";
 import { estimateOptions } from "../options.ts";
 import type { CommandOptions } from "../placeholders/command.ts";
@@ -75,4 +74,7 @@ export class Submitter implements AsyncDisposable {
 
 /** The steps of a workflow get no spot checks. Placeholders can change a program after its eligibility was judged. */
 const isForMarket = ({ check, ...options }: MapArguments["options"] & CommandOptions): boolean =>
-  check !== 0 || isForOneJob(options) || options.compare !== undefined || options.placeholders !== false;
+  check !== 0 ||
+  (options.timeout ?? options.key) !== undefined ||
+  options.compare !== undefined ||
+  options.placeholders !== false;

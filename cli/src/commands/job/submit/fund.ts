@@ -9,6 +9,7 @@ import { COMMAND } from "../../../name.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 import { findScheduled } from "../scheduler/find.ts";
+import { fundScheduled } from "../scheduler/fund.ts";
 
 /** `conun job fund JOB CON`: adds to the budget of a job, or to that of the later segments of its long tasks. */
 export async function fundCommand(context: Context, id: string, amount: bigint): Promise<void> {
@@ -16,11 +17,7 @@ export async function fundCommand(context: Context, id: string, amount: bigint):
   if (amount === 0n) throw cliError("USAGE", "The amount is 0.", { hint: "Give the CON to add, such as 2.5." });
   await using conun = await connect(context, { signer: "required" });
   const scheduled = await findScheduled(context, conun, id);
-  if (scheduled !== undefined) {
-    const message = `Job ${shortId(scheduled.id)} cannot be funded: the lab's scheduler counts its time against its user's quota.`;
-    const hint = `If its --budget has ended it, \`${COMMAND} job retry ${shortId(scheduled.id)}\` runs the remaining tasks.`;
-    throw cliError("USAGE", message, { hint });
-  }
+  if (scheduled !== undefined) return await fundScheduled(context, scheduled, amount);
   const job = await attachJob(context, conun, id);
   const run = await job.longRun({ signal });
   const isLong = run !== undefined || (await lacksRun(job, signal));

@@ -7,6 +7,7 @@ import type { MapInputs } from "../inputs/inputs.ts";
 import { readRecord } from "../record/record.ts";
 import { parseSeed, type Seed } from "../record/seed.ts";
 import { ResultsFolder } from "../results/folder.ts";
+import { scheduledIdOf } from "../scheduler/key.ts";
 import { fixedSeed, type HeldSeed, holdSeed } from "./drawn-seed.ts";
 import type { PostingCommand } from "./unfinished.ts";
 
@@ -38,6 +39,9 @@ async function seedOfKeyedJob(
   signal: AbortSignal,
 ): Promise<Seed | undefined> {
   if (key === undefined) return undefined;
+  const scheduled = await scheduledIdOf(conun, key, signal);
+  const recorded = scheduled && (await readRecord(scheduled)).seed;
+  if (scheduled !== undefined) return recorded === undefined ? undefined : parseSeed(recorded);
   const job = await conun.find(key, { signal });
   if (job === undefined) return undefined;
   const { seed, command } = await readRecord(job.id);

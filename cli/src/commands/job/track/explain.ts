@@ -1,6 +1,4 @@
-import { hash } from "node:crypto";
 import { roughCon } from "@conun/cli-kit/internal";
-import { megabytes } from "@conun/sdk/internal/node";
 import { describeReason, readNames } from "@conun/sdk/internal/status";
 import { isSuspended } from "@conun/vm/internal";
 import { connect } from "../../../connect.ts";
@@ -8,7 +6,6 @@ import type { Context } from "../../../globals.ts";
 import { labStage, labTimeline } from "../../../lab/stages.ts";
 import { wordsFor } from "../../../lab/words.ts";
 import { count, pairs, type Row, timeline } from "../../../output/output.ts";
-import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
 import { finishedRuns } from "../logs/runs.ts";
 import { privateReader } from "../private-reader.ts";
@@ -19,7 +16,7 @@ import { outcome } from "../results/results.ts";
 import { explainScheduled } from "../scheduler/explain.ts";
 import { findScheduled } from "../scheduler/find.ts";
 import { obstaclesOf } from "./obstacles.ts";
-import { compareReplay } from "./replay-match.ts";
+import { compareReplay, replayLog, replayRows } from "./replay-match.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
 import { whereaboutsOf } from "./whereabouts.ts";
 
@@ -49,7 +46,6 @@ export async function explainCommand(
   const { stopped, reasons } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
-  const largeBytes = replayed?.largeOutputBytes;
   const match = replayed && (await compareReplay(job, replayed, context.signal));
   const guarantee = await job.guarantee(context).catch(() => undefined);
   const finished = await finishedRuns(job, task, context.signal);
@@ -90,13 +86,10 @@ export async function explainCommand(
         ...(stopped ? [] : obstacles).map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ...finished.rows,
         ["paid", isLab ? undefined : `${roughCon(paid)} for the batch`],
-        ["local run", replayed && `${ending ?? endingText(outcome(replayed))}, ${replayed.steps} steps`],
-        largeBytes === undefined
-          ? ["output SHA-256", replayed && hash("sha256", replayed.output)]
-          : ["output", megabytes(largeBytes)],
+        ...(replayed === undefined ? [] : replayRows(replayed, ending ?? endingText(outcome(replayed)))),
         ["published result", match?.text],
       ]),
-      ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
+      ...(replayed === undefined ? [] : ["", replayLog(replayed)]),
       "",
       isLab ? labTimeline(entries, names) : timeline(entries),
     ].join("\n"),

@@ -1,4 +1,8 @@
+import { hash } from "node:crypto";
 import { describeError, type Job, type Replay } from "@conun/sdk";
+import { megabytes } from "@conun/sdk/internal/node";
+import type { Row } from "../../../output/output.ts";
+import { quoted } from "../../../output/words.ts";
 
 /** How a local run compares with the result that workers have published. */
 export interface ReplayMatch {
@@ -21,3 +25,11 @@ export async function compareReplay(job: Job, replay: Replay, signal: AbortSigna
     return { text: `not compared: ${why}` };
   }
 }
+
+/** @param ending How the local run has ended. */
+export const replayRows = ({ steps, output, largeOutputBytes }: Replay, ending: string): Row[] => [
+  ["local run", `${ending}, ${steps} steps`],
+  largeOutputBytes === undefined ? ["output SHA-256", hash("sha256", output)] : ["output", megabytes(largeOutputBytes)],
+];
+
+export const replayLog = ({ log }: Replay): string => quoted(log) || "it wrote nothing to standard error";
