@@ -2,12 +2,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect } from "chai";
 import { CheckedLab, right, rightOutputs, wrong } from "../../network-node/test/lib/checked-lab.ts";
+import { programOf, SdkLab } from "../../network-node/test/lib/scheduler-sdk.ts";
+import { reportFinding } from "../../sdk/src/scheduler/check-state.ts";
 import { ResultsFolder } from "../src/commands/job/results/folder.ts";
+import { refreshEarlier } from "../src/commands/job/reuse/earlier-jobs.ts";
 import { writeScheduled } from "../src/commands/job/scheduler/collect.ts";
+import { findScheduled } from "../src/commands/job/scheduler/find.ts";
 import { watched } from "../src/commands/job/scheduler/source.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const TASKS = 8;
+const { signal: never } = new AbortController();
+const contextWith = (signal) => ({ config: {}, out: { format: "text", live: false, note() {} }, signal });
 
 describe("the results folder of a scheduler's job with a faulty machine", function () {
   this.timeout(30_000);
@@ -34,11 +40,10 @@ describe("the results folder of a scheduler's job with a faulty machine", functi
   });
 
   /** As `job get`. */
-  function get(flags = {}, signal = new AbortController().signal) {
-    const context = { config: {}, out: { format: "text", live: false, note() {} }, signal };
+  function get(flags = {}, signal = never) {
     const names = { pool: () => "lab" };
     const job = { ...lab.as("ada"), id, name: id, user: "ada", isOwn: true, isPrivate: false, tasks: TASKS, names };
-    return writeScheduled(context, watched(job, flags), out, {});
+    return writeScheduled(contextWith(signal), watched(job, flags), out, {});
   }
 
   const files = () =>
@@ -46,7 +51,7 @@ describe("the results folder of a scheduler's job with a faulty machine", functi
       .filter((name) => name.endsWith(".out"))
       .map((name) => readFileSync(`${out}/${name}`, "utf8"));
   const reusable = async () =>
-    (await new ResultsFolder(out).read(new AbortController().signal)).entries.filter(({ result }) => result?.status);
+    (await new ResultsFolder(out).read(never)).entries.filter(({ result }) => result?.status);
 
   it("gets the corrected results in place of the wrong ones", async () => {
     await get();
@@ -66,6 +71,18 @@ describe("the results folder of a scheduler's job with a faulty machine", functi
     await get({ check: 1 });
     out = first;
     expect([(await get()).value.written, files()]).to.deep.equal([TASKS, rightOutputs(TASKS)]);
+  });
+
+  it("has a faulty machine's results redone before a later job reuses them", async () => {
+    await using other = await new SdkLab().start();
+    const [conun, context] = [other.connect(), contextWith(never)];
+    const { id: jobId } = await conun.map(programOf("double"), ["1", "2"]);
+    const job = await findScheduled(context, conun, jobId);
+    await writeScheduled(context, watched(job), out, {});
+    const dispute = { index: 0, machines: ["a", "b"], repeat: { job: "checks", index: 0 } };
+    await reportFinding(job.validator, jobId, { type: "decided", dispute, faulty: "a" }, never);
+    const { doubted } = await refreshEarlier(context, conun, out, {}, () => true);
+    expect([other.started.length, doubted.size]).to.deep.equal([3, 0]);
   });
 
   it("loses the disputed results until a third machine decides", async () => {

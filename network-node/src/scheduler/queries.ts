@@ -1,6 +1,7 @@
 // The scheduler's HTTP routes that list jobs, end them early and free their results. They show no program, input or result.
 import type { IncomingMessage, ServerResponse } from "node:http";
 import {
+  type CheckState,
   hasEnded,
   type JobSummary,
   jobNameSchema,
@@ -111,6 +112,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
     name: machine,
     tasks: length,
   }));
+  const { disputes, faulty }: CheckState = JSON.parse(row.checkState);
   const isOwn = user === caller?.name;
   const { obstacle, detail } = server.waitReasonOf(id) ?? {};
   return {
@@ -125,6 +127,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       budget: row.budget === null ? undefined : row.budget - row.added,
       title,
       status,
+      hasSuspects: disputes.length + faulty.length > 0,
       createdAt: Math.floor(row.createdAt / 1000),
     },
     ...{ tasks, results, failed, micros: row.micros + row.checkMicros, machines, obstacle },

@@ -43,6 +43,8 @@ export interface JobSummary {
   readonly failed: number;
   /** The billed thread-microseconds, also those of its spot checks. */
   readonly micros: number;
+  /** Whether its spot checks have found a faulty machine, or a difference that is not decided. */
+  readonly hasSuspects: boolean;
   /** The machines that hold its tasks. */
   readonly machines: readonly { readonly name: string; readonly tasks: number }[];
   readonly obstacle?: Obstacle | undefined;

@@ -1,5 +1,6 @@
 /** Brings up to date the results that earlier commands left before they were final, or whose worker has become suspect. */
 import { describeError, type Job, type JobId, progressOf } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import { countScheduledTasks } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
@@ -53,23 +54,32 @@ export async function refreshEarlier(
   const fetchScheduled = async (run: number, job: FoundJob): Promise<void> => {
     const { waiting, running } = countScheduledTasks(job);
     if (job.status === "open" || waiting + running > 0) return warnOfRunning(context, job.id);
-    if (!dryRun && job.results > 0)
-      await writeScheduled(context, watched(job), out, { isEarlier: true, keepsEdits: true });
+    if (!dryRun && job.results > 0) {
+      const { failure } = await writeScheduled(context, watched(job), out, { isEarlier: true, keepsEdits: true });
+      // Results that the server has deleted may be a suspect machine's.
+      if (doubted.has(run) && hasCode(failure, "JOB_UNKNOWN")) return;
+    }
+    doubted.delete(run);
     runs.add(run);
   };
 
-  const refresh = async (run: number, { id, roots, fleetJobs = [] }: Run, open: readonly Entry[]): Promise<void> => {
+  const refresh = async (
+    run: number,
+    { id, roots, trust, fleetJobs = [] }: Run,
+    open: readonly Entry[],
+  ): Promise<void> => {
     const isChecked = open.every(({ result }) => result?.status === "checked");
     for (const jobId of new Set([...fleetJobs, ...(roots ?? []).map(([one]) => one)])) {
       if (await (await jobOf(jobId)).hasSuspects({ signal })) doubted.add(run);
     }
+    const scheduled = trust !== undefined || open.length > 0 ? await findScheduled(context, conun, id) : undefined;
+    if (scheduled?.hasSuspects) doubted.add(run);
     if (!doubted.has(run)) {
       if (open.length === 0) return;
       if (isChecked && roots !== undefined && (await areAccepted(jobOf, roots, signal)))
         return folder.accept(id, run, signal);
     }
     if (!state.entries.some((entry) => entry.run === run)) return;
-    const scheduled = await findScheduled(context, conun, id);
     if (scheduled !== undefined) return fetchScheduled(run, scheduled);
     const job = await jobOf(id);
     const { waiting, claimed, committed, closed, done } = progressOf(await job.state({ signal }), Date.now() / 1000);
