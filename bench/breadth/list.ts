@@ -40,7 +40,7 @@ export async function listRows(context: BenchContext): Promise<Row[]> {
   }));
   const slower = Math.max(median(runs.list), median(runs.status));
   return [
-    { name: "list_s", value: round(slower - median(runs.start)), unit: "s", goal: 0.5 },
+    { name: "list_s", value: round(slower), unit: "s", goal: 0.5 },
     secondsRow("list_jobs", runs.list),
     secondsRow("list_status", runs.status),
     secondsRow("list_start", runs.start),
