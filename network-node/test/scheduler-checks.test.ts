@@ -154,7 +154,7 @@ describe("the spot checks of a scheduler's job", function () {
     }
 
     describe("that no third machine decides", () => {
-      let job;
+      let job: Awaited<ReturnType<typeof run>>["job"];
       const close = (task) => 1_000.5 + task;
 
       beforeEach(async () => {

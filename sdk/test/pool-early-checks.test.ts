@@ -4,10 +4,10 @@ import { echo } from "../../vm/test/lib/programs.ts";
 import { con, runJob } from "../src/index.ts";
 import { shareOfEachMember, shareOfJob } from "../src/requester/pools/draws.ts";
 import { decodeRecord } from "../src/requester/pools/record.ts";
-import { inTrustedLab } from "./support/trusted-lab.ts";
 import { outputWith } from "./support/outputs.ts";
 import { exact, garbage, honest, isRight, numbers, poolScene } from "./support/pool-scene.ts";
 import { printed } from "./support/scripted-pool.ts";
+import { inTrustedLab } from "./support/trusted-lab.ts";
 
 useSimulation();
 

@@ -12,10 +12,10 @@ import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { JobReports } from "../src/status/job-reports.ts";
-import { inTrustedLab } from "./support/trusted-lab.ts";
 import { outputWith } from "./support/outputs.ts";
 import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";
 import { containerProgram, printed } from "./support/scripted-pool.ts";
+import { inTrustedLab } from "./support/trusted-lab.ts";
 
 useSimulation();
 

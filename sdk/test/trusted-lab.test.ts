@@ -1,14 +1,14 @@
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm/internal";
 import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
+import { trustedPoolIn } from "../src/access/trust.ts";
 import { chainTime } from "../src/client/time.ts";
 import { claim, commit, NOBODY } from "../src/index.ts";
-import { trustedPoolIn } from "../src/access/trust.ts";
 import { encodeExtension } from "../src/protocol/extension.ts";
 import { Settling } from "../src/requester/settle/settling.ts";
 import { streamOfSalt } from "../src/requester/track/stream-link.ts";
-import { inTrustedLab } from "./support/trusted-lab.ts";
 import { poolScene } from "./support/pool-scene.ts";
+import { inTrustedLab } from "./support/trusted-lab.ts";
 
 useSimulation();
 

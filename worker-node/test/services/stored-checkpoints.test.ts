@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Executable } from "@conun/sdk/internal";
 import { checkpointService } from "@conun/sdk/internal/node";
 import { inputRegion, TrapReason } from "@conun/vm";
 import { resumable } from "@conun/vm/internal";
@@ -165,7 +166,9 @@ describe("checkpoints in a storage service", function () {
     const region = inputRegion({ stdin: mixerInput(30_000_000, 7), args: ["confidential"] });
     const timeout = { code: "host-timeout" };
     let pool: Awaited<ReturnType<typeof createPool>>;
-    let plain, suspending, expected;
+    let plain: Executable;
+    let suspending: Executable;
+    let expected: Uint8Array;
     let task = 100;
 
     before(async () => {
