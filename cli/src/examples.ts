@@ -20,6 +20,7 @@ export const EXAMPLES = [
   "job checkpoints 0x1a2b3c4d --out models",
   "job fund 0x1a2b3c4d 5",
   "job cancel 0x1a2b3c4d",
+  "job share 0x1a2b3c4d",
   "status",
   "pipeline run pipeline.toml --budget 5",
   "pipeline explain pipeline.toml",
