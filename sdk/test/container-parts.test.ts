@@ -33,12 +33,14 @@ describe("parts of the container runtime", () => {
     linkSync(join(folder, "linked/a"), join(folder, "linked/b"));
     for (const path of ["deep", "linked"].map((name) => join(folder, name)))
       expect(await usedBytes([new SmallFolder(path)])).to.equal(du(path));
-    const expected = du(join(folder, "flat"));
+    const [flat, deep] = ["flat", "deep"].map((name) => new SmallFolder(join(folder, name)));
+    const expected = [du(flat.path), du(deep.path)];
     process.env.PATH = folder;
-    const measured = await usedBytes([new SmallFolder(join(folder, "flat"))]).finally(() =>
+    const measured = await Promise.all([usedBytes([flat]), usedBytes([deep], true)]).finally(() =>
       Object.assign(process.env, { PATH }),
     );
-    expect(measured).to.equal(expected);
+    expect(measured).to.deep.equal(expected);
+    expect(deep.bytes(false), "a running task could redirect a subfolder").to.equal(undefined);
   });
 
   it("keeps the end of a log within the output limit, and splits only failed results", () => {

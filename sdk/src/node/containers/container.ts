@@ -472,7 +472,8 @@ export class Container {
     const others = [this.#tmp, this.#checkpoint];
     // Measuring the sent files may start a process, which takes as long as a short task.
     if (this.#out.isUntouched()) return usedBytes(others);
-    return (await usedBytes([new SmallFolder(this.#out.path), ...others])) - this.#out.copiedBytes;
+    const isFrozen = this.#isFrozen && this.#process.isPaused;
+    return (await usedBytes([new SmallFolder(this.#out.path), ...others], isFrozen)) - this.#out.copiedBytes;
   }
 
   #startClock(): void {

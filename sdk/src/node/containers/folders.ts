@@ -97,7 +97,7 @@ export async function haveEqualContent(first: Buffer, second: Buffer): Promise<b
 
 /** Removes what a folder holds, while no process can write to it. */
 export async function emptyFolder(path: string): Promise<void> {
-  await execute("find", [path, "-mindepth", "1", "-delete"]);
+  if (!isEmpty(path)) await execute("find", [path, "-mindepth", "1", "-delete"]);
 }
 
 /** The space of deleted files that processes hold open, such as Python's temporary files, on the device of `input`. */

@@ -31,13 +31,28 @@ export class SmallFolder {
     }
   }
 
-  /** Its disk space, or undefined if only du can tell that. */
-  bytes(): number | undefined {
+  /**
+   * Its disk space, or undefined if only du can tell that.
+   *
+   * @param isFrozen Whether no process can replace a subfolder with a link, so that a few of them may be entered.
+   */
+  bytes(isFrozen: boolean): number | undefined {
+    const folders: SmallFolder[] = [this];
+    let blocks = 0;
     try {
-      const stats = lstatSync(this.path);
-      const files = this.#list(stats)?.map((name) => lstatSync(below(this.path, name)));
-      if (files === undefined || files.some((file) => file.isDirectory() || file.nlink > 1)) return undefined;
-      return files.reduce((sum, { blocks }) => sum + 512 * blocks, 512 * stats.blocks);
+      for (const folder of folders) {
+        const stats = lstatSync(folder.path);
+        const names = folder.#list(stats);
+        if (names === undefined) return undefined;
+        blocks += stats.blocks;
+        for (const path of names.map((name) => below(folder.path, name))) {
+          const file = lstatSync(path);
+          if (file.isDirectory() ? !isFrozen || folders.length >= FEW_FILES : file.nlink > 1) return undefined;
+          if (file.isDirectory()) folders.push(new SmallFolder(path));
+          else blocks += file.blocks;
+        }
+      }
+      return 512 * blocks;
     } catch {
       return undefined;
     }
@@ -57,8 +72,8 @@ export class SmallFolder {
 }
 
 /** The disk space that folders occupy. It follows no links. */
-export async function usedBytes(folders: readonly SmallFolder[]): Promise<number> {
-  const sizes = folders.map((folder) => folder.bytes());
+export async function usedBytes(folders: readonly SmallFolder[], isFrozen = false): Promise<number> {
+  const sizes = folders.map((folder) => folder.bytes(isFrozen));
   if (sizes.every((size) => size !== undefined)) return sizes.reduce((sum, size) => sum + size, 0);
   const paths = folders.map(({ path }) => path.toString());
   // du fails if a file disappears meanwhile, but still prints its totals.
