@@ -67,9 +67,10 @@ for (const { commit, path, facts } of fixturesWith<TrustedLabFacts>("trustedLab"
 
     it("continues the running tasks from the checkpoints that the server has stored", async () => {
       await desktop.start("conun-worker start", { env }).line(120);
-      await conun(laptop, "job", "get", jobs.running, "--out", "running");
+      // Their escrow counts as usage until it is refunded, and the last test compares the usage.
+      await conun(laptop, "job", "get", jobs.running, "--final", "--out", "running");
       expect(textAt("running", "0.out")).to.equal("first run\nsaved wait");
-      await conun(laptop, "job", "get", jobs.privateRunning, "--out", "private-running");
+      await conun(laptop, "job", "get", jobs.privateRunning, "--final", "--out", "private-running");
       expect(textAt("private-running", "0.out")).to.equal("first run\nsaved wait in private");
     });
 
