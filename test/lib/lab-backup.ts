@@ -2,7 +2,7 @@
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import type { Computer, Lab } from "./lab.ts";
+import type { Lab } from "./lab.ts";
 import { stepOf } from "./shown.ts";
 
 const FILE = "lab.tgz";
@@ -16,12 +16,12 @@ export async function backUp(lab: Lab): Promise<void> {
 }
 
 /** Destroys the server with all its files, and starts a new one from the backup. @returns It, and the step that remains. */
-export async function restoreOnEmptyDisk(lab: Lab): Promise<{ server: Computer; admit: string }> {
+export async function restoreOnEmptyDisk(lab: Lab) {
   await lab.validator.end();
   rmSync(lab.server.folder, { recursive: true });
   const server = lab.computer("new-server");
   expect((await server.run(commandOf("restore"))).out).to.contain(" network start lab\n");
   const started = server.start(commandOf("start").replace("--service", "--no-index"));
   expect(await started.line(300)).to.match(/^network +lab, closed;/);
-  return { server, admit: commandOf("admit") };
+  return { server, started, admit: commandOf("admit") };
 }

@@ -100,10 +100,11 @@ describeWithEngines("the SDK and pipelines in a lab with a scheduler", function 
     expect([others, (await json(`job describe ${jobId}`)).tasks.done]).to.deep.equal([[], 2]);
   });
 
-  it("keeps a job with a key on the market, where `attach` finds it too", async () => {
-    const { id } = await conun.map(image, ["5\n"], { ...shell(SUM), key: "once" });
+  it("runs a job with a key once, and `attach` finds it", async () => {
+    const map = () => conun.map(image, ["5\n"], { ...shell(SUM), key: "once" });
+    const { id } = await map();
     const job = await conun.attach(id);
-    expect([(await job.state()).jobId, (await job.gather())[0].text()]).to.deep.equal([id, "5\n"]);
+    expect([(await map()).id, (await job.gather())[0].text()]).to.deep.equal([id, "5\n"]);
   });
 
   it("runs a pipeline file, and repeats only a step that has changed", async () => {

@@ -89,7 +89,8 @@ describeWithEngines("a lab with a scheduler", function () {
     expect(Number(paid)).to.be.greaterThan(8e6);
     await backUp(lab);
     await validator.end();
-    const { server } = await restoreOnEmptyDisk(lab);
+    const { server, started } = await restoreOnEmptyDisk(lab);
+    await started.end();
     using table = new Database(`${server.folder}/lab/server/data/scheduler.db`);
     expect(table.get("SELECT total(micros) AS micros FROM jobs").micros).to.equal(Number(paid));
   });
