@@ -14,7 +14,7 @@ export async function requireFittingMachine(client: Client, work: Work): Promise
     if (pool === undefined) return;
     await requireAbleWorker(client, { pool: pool.id, traits, memoryBytes: termsOf(work).memoryBytes, signal }, true);
   } catch (error) {
-    // The profiles are on chain, and a job does not depend on that.
+    // The profiles are on chain. A scheduled job can run while the chain is unavailable, so other errors are ignored.
     if (hasCode(error, "POOL_UNFIT")) throw error;
   }
 }

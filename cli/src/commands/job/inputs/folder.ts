@@ -10,7 +10,10 @@ import { placeOf, unreadable } from "./place.ts";
 /** Files that are looked at together. */
 const LOOKED_AT_ONCE = 256;
 
-/** Handing a small file to another thread costs more than reading it. One in so many still goes there, which lets events through. */
+/**
+ * Small files are read synchronously, because the thread pool costs more than the read. Every 64th read is asynchronous,
+ * so that the event loop can handle signals and messages.
+ */
 const BLOCKING = { bytes: 65_536, files: 64 } as const;
 
 /** An input's region also holds its arguments. */
