@@ -69,6 +69,7 @@ import { JobKeeper } from "./services/job-keeper.ts";
 import { JobUsers } from "./services/job-users.ts";
 import { TaskLogs } from "./services/logs/task-logs.ts";
 import { Loop } from "./services/loop.ts";
+import { MarketNeed } from "./services/market-need.ts";
 import { MemberWatch } from "./services/member-watch.ts";
 import { PoolWatch } from "./services/pool-watch.ts";
 import { ProfilePublisher } from "./services/profile-publisher.ts";
@@ -79,6 +80,7 @@ import { Sampler } from "./services/sampler.ts";
 import { SchedulerNode } from "./services/scheduler/scheduler-node.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
+import { StakeOnDemand } from "./services/stake-on-demand.ts";
 import { StateCheck } from "./services/state-check.ts";
 import { DiskWatch } from "./services/status/disk-watch.ts";
 import { MachineGauge } from "./services/status/machine-gauge.ts";
@@ -149,7 +151,10 @@ export interface Ingredients
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
-  readonly network: Pick<WorkerOptions, "deployment" | "members" | "onMembers" | "onRefused" | "storage" | "upgrades">;
+  readonly network: Pick<
+    WorkerOptions,
+    "deployment" | "drawStake" | "members" | "onMembers" | "onRefused" | "storage" | "upgrades"
+  >;
   /** Stops the worker when it has left a market that was replaced. */
   readonly onLeft: () => void;
 }
@@ -224,7 +229,8 @@ export function compose({
     // The poll would fetch the logs that sampling saves.
     isNews: async () =>
       batchReader.isActive || logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),
-    quietMs: () => (shared.drafts.size > 0 || disputes.running ? 0 : heads.quietMs(follower.state.block)),
+    quietMs: () =>
+      !follower.ready || shared.drafts.size > 0 || disputes.running ? 0 : heads.quietMs(follower.state.block),
     answerSeconds: () => disputes.answerSeconds,
   });
   const heads: HeadFeed = new HeadFeed({
@@ -235,7 +241,6 @@ export function compose({
   const batchReader = new BatchReader({ client, market });
   const follower: Follower = new Follower({
     ...{ client, view: market, batchReader, clock, log, polling },
-    from: bookmark.last,
     onPage: (cursor, events) => {
       bookmark.reached(cursor);
       rounds.see(events);
@@ -258,7 +263,7 @@ export function compose({
       maxTaskSeconds: Math.max(config.work.max_task_seconds, config.work.max_segment_seconds),
     },
     costs: new Costs({ client, follower, basis }),
-    directory: new DirectoryWatch({ ...chain, log, signal, wake: () => loop.wake() }),
+    directory: new DirectoryWatch({ ...chain, log, onRefused: network.onRefused, signal, wake: () => loop.wake() }),
     delegation: DELEGATION,
     draws: new Draws({ ...chain, signal }),
     outbox: new Outbox({ ...chain, confirmed: () => keeper.confirmed(), log, signal }),
@@ -347,12 +352,14 @@ export function compose({
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, batches, claims, committer, preparer, profit });
+  const profiles = new ProfilePublisher({ ...shared, containers, pools });
   const isHeldBack = (): boolean => isStopping() || marketLacksRoom(shared);
   const schedulerNode: SchedulerNode = new SchedulerNode({
     ...shared,
     checkpoints,
     containers,
     isHeldBack,
+    onConnected: () => profiles.takeUp(),
     ownGate,
     taskLogs,
   });
@@ -418,6 +425,14 @@ export function compose({
     ...{ ...shared, deployment: network.deployment, upgrades: network.upgrades, onLeft },
     ...{ claims, commitments, defence, disputes, pledges },
   });
+  const hasOwnNeed = (): boolean =>
+    !works ||
+    config.watch.enabled ||
+    scheduler !== undefined ||
+    upgrade.newer !== undefined ||
+    Boolean(client.tx?.pending().length);
+  const marketNeed = new MarketNeed({ ...shared, bookmark, hasOwnNeed });
+  const stakeOnDemand = new StakeOnDemand({ ...shared, drawStake: network.drawStake });
   const stopCost = new StopCost({ ...shared, preparer, windDown });
   const nodePay = publicFleet && openNodePay(shared, publicFleet);
   const reporter = new Reporter({
@@ -426,7 +441,7 @@ export function compose({
       public: nodePay?.status(),
       phones: phones && { address: phones.address, crew: phones.status() },
     }),
-    ...{ ...shared, upgrade, containers, metrics, preparer, tally: computing.tally },
+    ...{ ...shared, upgrade, containers, metrics, preparer, stakeOnDemand, tally: computing.tally },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const disk = new DiskWatch(shared);
@@ -434,6 +449,7 @@ export function compose({
     ...shared,
     disk,
     containers,
+    marketNeed,
     preparer,
     scheduled,
     isDraining: () => isStopping() || shared.directory.machine?.isDraining === true,
@@ -445,15 +461,21 @@ export function compose({
   const keepAwake = blocker && new KeepAwake({ blocker, isNeeded: () => needsMachine(reporter.status()), log });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
+  const { members, onMembers } = network;
+  const memberWatch = new MemberWatch({ client, log, polling, storages, members, onMembers });
+  const surroundings = [disk, new ClockWatch({ log }), shared.directory, memberWatch];
+  const standDown = new StandDown({ ...shared, preparer, soundness });
+  const freeHours = new FreeHours(shared);
   const rounds: Rounds = new Rounds({
     follower,
+    independent: [
+      ...surroundings,
+      ...[profiles, heartbeats, windDown, schedulerNode, checkpoints, standDown, reporter, freeHours, marketNeed],
+    ],
     services: [
-      disk,
-      new ClockWatch({ log }),
-      shared.directory,
+      ...surroundings,
       new JobUsers(shared),
-      new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
-      ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
+      ...[accountKeeper, stakeOnDemand, pools, profiles, new Silence(playing)],
       ...(nodePay === undefined ? [] : [nodePay]),
       ...(pseudonyms?.services ?? []),
       new RunOwnerWatch(shared),
@@ -482,7 +504,7 @@ export function compose({
         handOver,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
-      ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
+      ...[standDown, doubtCheck, committer],
       ...[new LapsedClaims(shared), new EvictedOutputs(shared), duties, unopened, watched, watcher, disputes],
       ...[rewards, bookmark, stopCost, reporter, treasurer, rewardClaims],
       pledges,
@@ -492,7 +514,7 @@ export function compose({
       stateCheck,
       new Sampler({ ...shared, batchReader, claims, maxEventsPerSecond: modules.maxEventsPerSecond }),
       upgrade,
-      new FreeHours(shared),
+      freeHours,
       new Pruner({ ...shared, database }),
       new Takings({ ...shared, counts }),
       ...(fleet === undefined ? [] : [fleet.keepSeats]),
@@ -505,7 +527,7 @@ export function compose({
     phones,
     fleet,
     publicFleet,
-    ...{ containers, ownGate, loop, rounds, soundness },
+    ...{ bookmark, containers, marketNeed, ownGate, loop, rounds, soundness },
     nodePay,
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,

@@ -8,6 +8,7 @@ export interface ServerTrouble {
 }
 
 const WAIT = "Wait: the worker continues by itself.";
+const SILENT = { state: "does not answer", todo: "Check that it runs: conun-worker doctor" };
 
 /** Each with a part of the error's message. The first match counts. */
 const TROUBLES: readonly (readonly [string, ServerTrouble])[] = [
@@ -20,7 +21,8 @@ const TROUBLES: readonly (readonly [string, ServerTrouble])[] = [
   ],
   ["temporarily unavailable", { state: "is starting", todo: WAIT }],
   ["The node lacks block", { state: "has gone back to an earlier state, as after a restore", todo: WAIT }],
-  ["No RPC address answered", { state: "does not answer", todo: "Check that it runs: conun-worker doctor" }],
+  ["No RPC address answered", SILENT],
+  ["No validator lists", SILENT],
 ];
 
 /** Undefined for an error of another kind, such as a refusal. */

@@ -77,6 +77,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   /** The status is read from the journal, which a stop closes. */
   let last: WorkerStatus | undefined;
 
+  const failed = new AbortController();
   const superseded = new AbortController();
   const onLeft = (): void => {
     stop().catch((error: unknown) => log.error({ error: describeError(error) }, "the worker did not stop"));
@@ -110,13 +111,17 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const rated = withCoinRate(config, client.deployment);
     const basis = costBasisOf(config, client, await knownSpeed(dataDir));
     parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, onLeft, log, signal });
-    const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
+    const { account, bookmark, budget, directory, disputes, fleet, follower, loop, marketNeed } = parts;
+    const { notes, ownGate, pool, reporter, rounds } = parts;
     if (works && parts.publicFleet && config.public?.enabled) {
       const port = { ...parts.publicFleet, client, log, network: options, settings: config.public };
       publicPort = await openPublicPort(port, until);
     }
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
-    await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);
+    await directory.refresh();
+    const isOnMarket = marketNeed.check();
+    const following = isOnMarket && follower.start(until, bookmark.last);
+    await Promise.all([pool.start(), following, keeper.isNew || parts.sweep(), ownGate.start()]);
     parts.soundness.start();
     if (works) parts.containers.start();
     const left = client.tx?.pending() ?? [];
@@ -131,10 +136,21 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     };
     if (left.length > 0) parts.producer.wait(known());
     const answered = <T>(ask: () => Promise<T>) => throughOutage(ask, until, withoutLimit(log));
-    await answered(() => Promise.all([account.refresh(until), budget.refresh(until)]));
-    await answered(async () => parts?.nodePay?.start());
-    rounds.takeUp();
-    await answered(() => disputes.start());
+    const takeUpMarket = async (): Promise<void> => {
+      await answered(() => Promise.all([account.refresh(until), budget.refresh(until)]));
+      await answered(async () => parts?.nodePay?.start());
+      rounds.takeUp();
+      await answered(() => disputes.start());
+      rounds.isOnMarket = true;
+    };
+    const joinMarketLater = async (): Promise<void> => {
+      await marketNeed.arisen;
+      log.info("following the market, which has work for the lab's machines");
+      await follower.start(until, bookmark.last);
+      await takeUpMarket();
+    };
+    await (isOnMarket ? takeUpMarket() : answered(() => account.refresh(until)));
+    if (!isOnMarket) joinMarketLater().catch((error: Error) => until.aborted || failed.abort(error));
     joinCode = await fleet?.start();
     if (!signal.aborted) await publicPort?.start();
     reporter.state = "working";
@@ -183,7 +199,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     })();
     return ended;
   };
-  const { lost } = keeper;
+  const lost = AbortSignal.any([keeper.lost, failed.signal]);
   lost.addEventListener("abort", () => {
     log.error({ error: describeError(lost.reason) }, "the worker stops");
     stop(lost.reason).catch((error: unknown) => log.error({ error: describeError(error) }, "the worker did not stop"));

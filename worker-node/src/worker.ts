@@ -31,6 +31,8 @@ export interface WorkerOptions {
   readonly onRefused?: ((error: Error) => void) | undefined;
   /** How a running worker follows an upgrade of the market; see {@link Worker.superseded}. */
   readonly upgrades?: UpgradeOptions | undefined;
+  /** @internal For a lab's machine: gets it stake and gas, unless it has them. It is called when a job of the market needs them. */
+  readonly drawStake?: ((signal: AbortSignal) => Promise<void>) | undefined;
   /** Journal, outputs and state of this worker. */
   readonly dataDir: string;
   /** Locks of operator keys, common to all workers of this machine. */
@@ -79,7 +81,7 @@ export interface Worker {
   drain(seconds?: number): Promise<void>;
   /** Stops at once; what is promised on chain is taken up by the next start. */
   stop(): Promise<void>;
-  /** Aborts, with a WorkerError `HUB_REPLACED`, when it stops by itself because another hub took over, or may have. */
+  /** Aborts, with a WorkerError `HUB_REPLACED`, when it stops by itself because another hub took over, or may have. A lab's machine that fails to begin following the market aborts it with that error. */
   readonly lost: AbortSignal;
   /**
    * Aborts when it stops because an upgrade has replaced its market, and it has neither stake nor obligations left there.

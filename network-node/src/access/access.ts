@@ -54,6 +54,7 @@ interface Scheduling {
   readonly host: { readonly url: string } | undefined;
   readonly isOpen: boolean;
   usageOf(user: string, period: Period): Usage;
+  announceDirectory(): void;
 }
 
 /** Who may use this validator, and what each user has used. */
@@ -103,7 +104,9 @@ export class Access {
       const newest = await this.#options.newest();
       if (newest === undefined) return false;
       this.deployment = newest.deployment;
+      const { lastPosting } = this.ledger.state;
       const isChanged = await readLedger(this.ledger, this.ask, newest.deployment, newest.head);
+      if (isChanged || this.ledger.state.lastPosting !== lastPosting) this.scheduler?.announceDirectory();
       this.admission.noteSecrets(this.ledger.state.hashes.keys());
       this.wasRead = true;
       const { next } = this.ledger.state;

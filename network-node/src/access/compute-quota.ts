@@ -3,7 +3,7 @@ import { payAddressesOf } from "@conun/contracts/internal";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import type { AllowanceGrant } from "@conun/sdk/internal";
 import { MAX_MACHINES, min, protocolMismatch, threadHoursFigure, threadHoursText } from "@conun/sdk/internal";
-import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON, STOP_METHOD } from "@conun/sdk/internal/pools";
+import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON, PROFILE_METHOD, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD } from "@conun/sdk/protocol";
 import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
@@ -14,7 +14,7 @@ import { advanceFor, jobAllowance } from "./advance.ts";
 import { denied } from "./denied.ts";
 import { stopRecordOf } from "./job-stop.ts";
 import { totalOf, type User } from "./ledger.ts";
-import { joinMachine } from "./machine-join.ts";
+import { joinMachine, profileRecordOf } from "./machine-join.ts";
 import { periodOf, renewalText } from "./periods.ts";
 import { MARKET, marketsOf } from "./read-ledger.ts";
 import { type AccessRecord, PEER_ID, sendRecord } from "./records.ts";
@@ -109,7 +109,7 @@ export class ComputeQuota {
     return this.#inTurn(user, (pending) => this.#bind(user, pending, account.toLowerCase()));
   }
 
-  /** Answers `conun_allowance`, `conun_join`, `conun_stop` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
+  /** Answers the methods for which this validator sends records. Without a user, as on an open network, they do nothing. @throws Refusal */
   async answer({ method, params }: Call, { user, machine }: Standing, protocol: unknown): Promise<object> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
@@ -127,6 +127,14 @@ export class ComputeQuota {
       return this.#inTurn(user, (pending) =>
         joinMachine(this.#access, { user, params }, (record) => this.#record(pending, record)),
       );
+    }
+    if (method === PROFILE_METHOD) {
+      if (machine === undefined) throw denied("Only a machine that has joined the network has a profile there.");
+      await this.#inTurn(user, async (pending) => {
+        const record = profileRecordOf(machine, params);
+        if (record !== undefined) await this.#record(pending, record);
+      });
+      return {};
     }
     if (user.machines !== undefined) throw denied(ONLY_WORK);
     if (method === STOP_METHOD) {
@@ -306,9 +314,12 @@ export class ComputeQuota {
   async #record(pending: Pending, record: AccessRecord): Promise<void> {
     const now = this.#access.now();
     pending.recordedAt = pending.recordedAt.filter((at) => now - at < RECORDS.ms);
-    if (pending.recordedAt.length >= RECORDS.count + (record.kind === "machine" ? MAX_MACHINES : 0)) {
-      const what = record.kind === "stop" ? `stop ${RECORDS.count} jobs` : `use ${RECORDS.count} new accounts`;
-      throw denied(`An invitation can ${what} an hour.`);
+    const isOfMachine = record.kind === "machine" || record.kind === "profile";
+    // Each machine joins, and then records its profile.
+    const most = RECORDS.count + (isOfMachine ? 2 * MAX_MACHINES : 0);
+    if (pending.recordedAt.length >= most) {
+      const ofUser = record.kind === "stop" ? `stop ${most} jobs` : `use ${most} new accounts`;
+      throw denied(`An invitation can ${isOfMachine ? `change its machines ${most} times` : ofUser} an hour.`);
     }
     pending.recordedAt.push(now);
     await sendRecord(await this.#client(), record);

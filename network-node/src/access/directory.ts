@@ -38,10 +38,13 @@ export async function directoryOf(access: Access, market: string = access.deploy
   const accounts = Map.groupBy(state.accounts.keys(), (account) => state.accounts.get(account));
   const people = [...state.users.values()].filter((user) => user.machines === undefined);
   const machines = [...state.machines.values()];
+  const trusted = state.closed && state.isTrusted;
+  const withProfile = (machine: Machine): DirectoryMachine => ({ ...entryOf(machine), profile: machine.profile });
   return {
     block: state.next - 1,
+    marketBlock: Math.max(access.deployment.block, state.lastPosting ?? 0),
     closed: state.closed,
-    trusted: state.closed && state.isTrusted,
+    trusted,
     pool,
     statementSpans: access.statements.spans,
     stopped: [...state.stopped.keys()],
@@ -50,7 +53,7 @@ export async function directoryOf(access: Access, market: string = access.deploy
       state: stateOf(user, now),
       accounts: (accounts.get(user) ?? []) as Address[],
     })),
-    machines: machines.filter((machine) => isActiveMachine(machine, now)).map(entryOf),
+    machines: machines.filter((machine) => isActiveMachine(machine, now)).map(trusted ? withProfile : entryOf),
     formerMachines: machines.filter((machine) => !isActiveMachine(machine, now)).map(entryOf),
   };
 }

@@ -1,5 +1,5 @@
 // What the ledger knows of a user and of a machine.
-import type { AllowancePurpose } from "@conun/sdk/internal";
+import type { AllowancePurpose, WorkerProfile } from "@conun/sdk/internal";
 import type { Terms } from "./records.ts";
 
 /** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. `advance` is part of `job`. */
@@ -23,6 +23,7 @@ export interface Machine {
   /** Wei that it was sent as stake. */
   staked: bigint;
   isDraining?: boolean;
+  profile?: WorkerProfile | undefined;
   /** Once it is removed: the hash of the invitation at that time, with which it cannot join again. */
   removedUnder?: string | null | undefined;
 }

@@ -126,7 +126,7 @@ export class Gate {
       return sendJson(response, 200, JSON.stringify(access.uploads.rows(Number(searchParams.get("from")))));
     }
     if (pathname === DIRECTORY_PATH) {
-      if (!(await access.sync())) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
+      if (!(await access.sync())) return refuse(response, 503, CODES.down, CATCHES_UP);
       const directory = await directoryOf(access, searchParams.get("market") ?? undefined);
       const { host, isOpen } = access.scheduler ?? {};
       const scheduler = isOpen ? "self" : host?.url;

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
 import { setBounded } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
+import { decodeWorkerProfile } from "@conun/sdk/internal/pools";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Day, Machine, User } from "./entries.ts";
 import { whyNoPlace } from "./machine-places.ts";
@@ -31,6 +32,8 @@ interface State {
   readonly stopped: Map<string, number>;
   /** The keys of the task streams that have been counted, oldest first. Earlier releases saved none. */
   streams?: Set<string>;
+  /** The last block in which a job was posted that is not one of the scheduler's. */
+  lastPosting?: number;
   pool?: { readonly name: string; readonly manager: string };
 }
 
@@ -101,7 +104,9 @@ export class Ledger {
     else if (record.kind === "user") this.#setTerms(record.name, record.terms);
     else if (record.kind === "pool") state.pool = { name: record.pool, manager: record.manager };
     else if (record.kind === "machine-removed") this.#removeMachines(({ owner }) => owner === record.owner);
-    else if (record.kind === "drain") this.#drain(record);
+    else if (record.kind === "drain") this.#changeMachine(record.owner, { isDraining: record.isDraining });
+    else if (record.kind === "profile")
+      this.#changeMachine(record.owner, { profile: decodeWorkerProfile(record.profile) });
     else if (record.kind === "stop") this.#stop(record, ms);
     else {
       const user = state.users.get(record.name);
@@ -171,9 +176,9 @@ export class Ledger {
     hashes.set(hash, user);
   }
 
-  #drain({ owner, isDraining }: AccessRecord & { kind: "drain" }): void {
+  #changeMachine(owner: string, changes: Pick<Machine, "isDraining" | "profile">): void {
     const machine = this.state.machines.get(owner);
-    if (machine !== undefined) machine.isDraining = isDraining;
+    if (machine !== undefined) Object.assign(machine, changes);
   }
 
   #stop({ ids, until }: AccessRecord & { kind: "stop" }, ms: number): void {

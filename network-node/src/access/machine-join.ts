@@ -1,11 +1,12 @@
-import { joinStatement, MACHINE_NAME } from "@conun/sdk/internal/pools";
+import { isDeepStrictEqual } from "node:util";
+import { decodeWorkerProfile, joinStatement, MACHINE_NAME } from "@conun/sdk/internal/pools";
 import { z } from "zod";
 import { CODES, Refusal } from "../gateway/calls.ts";
 import type { Access } from "./access.ts";
 import { denied } from "./denied.ts";
-import type { User } from "./ledger.ts";
+import type { Machine, User } from "./ledger.ts";
 import { freeName, whyNoPlace } from "./machine-places.ts";
-import type { AccessRecord } from "./records.ts";
+import { type AccessRecord, profileSchema } from "./records.ts";
 import { signerOf } from "./signer.ts";
 
 /** Records that are sent for one request: another validator may give away the same name at the same time. */
@@ -45,4 +46,12 @@ export async function joinMachine(
     await access.sync();
   }
   throw new Error("the machine was not recorded");
+}
+
+/** For `conun_profile`. @returns Undefined if the machine has this profile already. @throws Refusal */
+export function profileRecordOf({ owner, profile: known }: Machine, params: unknown): AccessRecord | undefined {
+  const [profile = "0x"] = z.tuple([profileSchema]).safeParse(params).data ?? [];
+  const decoded = decodeWorkerProfile(profile);
+  if (decoded === undefined) throw new Refusal(CODES.params, "the profile is invalid");
+  return isDeepStrictEqual(decoded, known) ? undefined : { kind: "profile", owner, profile };
 }

@@ -1,12 +1,13 @@
 import { iJobMarketAbi } from "@conun/contracts/internal";
 import { streamKeyOf } from "@conun/sdk/internal/pools";
+import { STATEMENT_PROGRAM } from "@conun/sdk/internal/scheduler";
 import { dataSlice, Interface, toQuantity, zeroPadValue } from "ethers";
 import type { Rpc } from "../consensus/rpc.ts";
 import { SEAT_CHANGED } from "../consensus/seats.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Ledger } from "./ledger.ts";
-import { MARKER, recordIn, TOKEN } from "./records.ts";
+import { type AccessRecord, MARKER, recordIn, TOKEN } from "./records.ts";
 
 export const MARKET: Interface = new Interface(iJobMarketAbi);
 /** The current market and those that upgrades have replaced, in lower case. */
@@ -15,7 +16,9 @@ export const marketsOf = ({ market, previous = [] }: OwnDeployment): string[] =>
 
 const topicOf = (contract: Interface, event: string): string => contract.getEvent(event)?.topicHash as string;
 const [APPROVAL, TRANSFER] = [topicOf(TOKEN, "Approval"), topicOf(TOKEN, "Transfer")];
-const PAYMENTS = ["JobPosted", "JobFunded", "JobRefunded"].map((event) => topicOf(MARKET, event));
+const JOB_POSTED = topicOf(MARKET, "JobPosted");
+const PAYMENTS = [JOB_POSTED, topicOf(MARKET, "JobFunded"), topicOf(MARKET, "JobRefunded")];
+const ROUTINE: readonly AccessRecord["kind"][] = ["account", "grant", "profile"];
 /** Blocks per query once a network has users, so that a busy market's events fit in one response. */
 const BUSY_BLOCKS = 500;
 
@@ -28,6 +31,10 @@ export interface Log {
   readonly transactionHash: string;
 }
 export type Ask = Rpc["ask"];
+
+/** Whether a log is the posting of one of the scheduler's jobs. */
+export const isStatementPosting = (log: Log): boolean =>
+  log.topics[0] === JOB_POSTED && MARKET.parseLog(log)?.args.spec.programId === STATEMENT_PROGRAM;
 
 const addressIn = (topic: string): string => dataSlice(topic, 12);
 const inOrder = (a: Log, b: Log): number =>
@@ -50,6 +57,7 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
     const senders = [...new Set([...signers, ...seats.map(({ topics }) => topics[1])])];
     let carriers = await logs(deployment.token, APPROVAL, senders, zeroPadValue(MARKER, 32));
     let payments: Log[] = [];
+    let posting: Log | undefined;
     if (state.users.size === 0 && carriers[0] !== undefined) {
       // The blocks after the first record are read in shorter ranges.
       last = Number(carriers[0].blockNumber);
@@ -59,6 +67,7 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
       const accounts = new Set(state.accounts.keys());
       const all = await logs(marketsOf(deployment), PAYMENTS);
       payments = carriers.length > 0 ? all : all.filter(({ topics }) => accounts.has(addressIn(topics[2])));
+      posting = all.findLast((log) => log.topics[0] === JOB_POSTED && !isStatementPosting(log));
     }
 
     const steps: (() => void)[] = [];
@@ -80,11 +89,12 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
         const isOwn = from?.toLowerCase() === addressIn(first) && to?.toLowerCase() === deployment.token.toLowerCase();
         const record = isOwn ? recordIn(input as string) : undefined;
         if (record === undefined) continue;
-        isChanged ||= record.kind !== "grant" && record.kind !== "account";
+        isChanged ||= !ROUTINE.includes(record.kind);
         steps.push(() => state.validators.has(addressIn(first)) && ledger.apply(record, BigInt(log.data), ms));
       }
     }
     for (const step of steps) step();
+    if (posting !== undefined) state.lastPosting = Number(posting.blockNumber);
     state.next = last + 1;
   }
   return isChanged;

@@ -26,6 +26,7 @@ export const PEER_ID: RegExp = /^[\da-f]{40}$/;
 
 const account = z.string().regex(/^0x[\da-f]{40}$/);
 const name = z.string().regex(USER_NAME);
+export const profileSchema = z.templateLiteral(["0x", z.string().regex(/^(?:[\da-f]{2}){1,1024}$/)]);
 const wei = z.string().regex(/^\d{1,30}$/);
 
 /** What an administrator decides about a user. Null means no limit, except for `stake`. */
@@ -82,6 +83,8 @@ const recordSchema = z.discriminatedUnion("kind", [
     operator: account,
     hash: z.string().length(64),
   }),
+  /** A machine's key and resources, encoded as for the pools contract. */
+  z.object({ kind: z.literal("profile"), owner: account, profile: profileSchema }),
   z.object({ kind: z.literal("machine-removed"), owner: account }),
   /** A draining machine finishes its tasks, and takes no new ones. */
   z.object({ kind: z.literal("drain"), owner: account, isDraining: z.boolean() }),

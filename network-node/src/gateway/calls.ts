@@ -1,5 +1,5 @@
 import { LOAD_METHOD } from "@conun/sdk/internal";
-import { JOIN_METHOD, STOP_METHOD } from "@conun/sdk/internal/pools";
+import { JOIN_METHOD, PROFILE_METHOD, STOP_METHOD } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, FOLLOW_METHOD, RELAY_METHOD } from "@conun/sdk/protocol";
 import { toQuantity } from "ethers";
 import { LIMITS } from "./limits.ts";
@@ -17,6 +17,7 @@ export const OWN_METHODS: readonly string[] = [
   FOLLOW_METHOD,
   JOIN_METHOD,
   LOAD_METHOD,
+  PROFILE_METHOD,
   STOP_METHOD,
 ];
 

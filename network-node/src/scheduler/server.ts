@@ -1,7 +1,12 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { decodeMessage, encodeMessage, steadyNow } from "@conun/sdk/internal";
-import { clientMessageSchema, machineMessageSchema, SCHEDULER_LIMITS } from "@conun/sdk/internal/scheduler";
+import {
+  clientMessageSchema,
+  machineMessageSchema,
+  SCHEDULER_LIMITS,
+  type ToMachine,
+} from "@conun/sdk/internal/scheduler";
 import { type WebSocket, WebSocketServer } from "ws";
 import type { Outgoing, Peer, Quota } from "./cluster.ts";
 import type { Database } from "./database.ts";
@@ -60,6 +65,11 @@ export class SchedulerServer implements Disposable {
     this.#arrivals.push(order);
     this.#process();
     return this.#scheduler !== undefined;
+  }
+
+  tellMachines(message: ToMachine): void {
+    const machines = [...this.#connections.keys()].filter(({ role }) => role === "machine");
+    this.#send(machines.map((peer) => ({ peer, message })));
   }
 
   waitReasonOf(job: number): WaitReason | undefined {

@@ -100,6 +100,11 @@ export class SchedulerService implements AsyncDisposable {
     return new TaskTable(this.#database).usageIn(user, period);
   }
 
+  /** Has the machines read the directory again, which they otherwise do only now and then. */
+  announceDirectory(): void {
+    this.#server?.tellMachines({ type: "directory" });
+  }
+
   copyTo(path: string): void {
     this.#database.copyTo(path);
   }

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
 import { writePrivate } from "@conun/sdk/internal/node";
-import { type BlockSpan, isJobEvent, STATEMENT_PROGRAM } from "@conun/sdk/internal/scheduler";
+import { type BlockSpan, isJobEvent } from "@conun/sdk/internal/scheduler";
 import { toQuantity } from "ethers";
-import { type Ask, type Log, MARKET } from "../access/read-ledger.ts";
+import { type Ask, isStatementPosting, type Log } from "../access/read-ledger.ts";
 import { LIMITS } from "../gateway/limits.ts";
 
 interface Span {
@@ -28,7 +28,6 @@ export const STATEMENT_SPANS_FILE = "statement-spans.bin";
 const MAX_SPANS = 128;
 const MAX_JOBS = 10_000;
 const SAVE_BLOCKS = 1_000;
-const JOB_POSTED = MARKET.getEvent("JobPosted")?.topicHash;
 
 const spanAfter = (block: number): Span => ({ first: block + 1, last: block, events: 0 });
 
@@ -87,9 +86,9 @@ export class StatementSpans {
 
   #note(log: Log): void {
     const { ended, current, jobs } = this.#state;
-    const [topic, jobId] = log.topics;
+    const [, jobId] = log.topics;
     const block = Number(log.blockNumber);
-    if (topic === JOB_POSTED && MARKET.parseLog(log)?.args.spec.programId === STATEMENT_PROGRAM) jobs.add(jobId);
+    if (isStatementPosting(log)) jobs.add(jobId);
     if (jobs.size > MAX_JOBS) jobs.delete(jobs.values().next().value as string);
     if (block < current.first) return;
     if (jobs.has(jobId)) {

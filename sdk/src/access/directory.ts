@@ -3,13 +3,16 @@ import type { BlockSpan } from "../client/events/statement-spans.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { accessHeaders } from "../http/invitations.ts";
+import type { WorkerProfile } from "../pools/profile.ts";
 import type { UserUsage } from "../protocol/access.ts";
 import { type Address, sameAddress } from "../protocol/primitives.ts";
 import { refusalIn } from "../rpc/refusals.ts";
+import { shortLine } from "../short-text.ts";
 
 /** The path at which a validator serves the directory. `?market=ADDRESS` asks for the pool's number on that market. */
 export const DIRECTORY_PATH = "/access/directory";
 const TIMEOUT_MS = 10_000;
+const MAX_REASON = 200;
 
 export interface DirectoryUser {
   readonly name: string;
@@ -27,6 +30,8 @@ export interface DirectoryMachine {
   readonly operator: Address;
   /** Whether the administrator has told it to take no new tasks. */
   readonly isDraining?: boolean | undefined;
+  /** Set in a trusted lab, whose machines need no stake, and so cannot publish a profile in the pools contract. */
+  readonly profile?: WorkerProfile | undefined;
 }
 
 /** Who is who on a closed network. All addresses are in lower case. */
@@ -48,6 +53,8 @@ export interface Directory {
   readonly stopped?: readonly string[];
   /** The URL of the validator with the lab's scheduler. That one answers `self`, because it may be reached by another address. */
   readonly scheduler?: string | undefined;
+  /** The last block in which the market was deployed, or a job was posted that is not one of the scheduler's. */
+  readonly marketBlock?: number;
   /** The name of the invitation with which it was read. */
   readonly reader?: string | undefined;
   /** The blocks in which no job but the scheduler's statement jobs has an event, oldest first. */
@@ -98,6 +105,7 @@ export async function fetchDirectory(
   const query = market === undefined ? "" : `?market=${market}`;
   let hasNone = validators.length === 0;
   let refusal: Error | undefined;
+  let reason = validators.join(", ");
   for (const url of validators) {
     try {
       const response = await fetchWithCredentials(`${url}${DIRECTORY_PATH}${query}`, {
@@ -106,6 +114,7 @@ export async function fetchDirectory(
       const text = await response.text();
       hasNone ||= response.status === 404;
       refusal ??= refusalIn(response.status, (name) => response.headers.get(name));
+      if (response.status === 503) reason = shortLine(JSON.parse(text).error.message, MAX_REASON);
       if (!response.ok) continue;
       const directory = JSON.parse(text) as Directory;
       if (![directory.users, directory.machines, directory.formerMachines].every(Array.isArray)) continue;
@@ -116,7 +125,7 @@ export async function fetchDirectory(
     }
   }
   if (hasNone) return undefined;
-  throw refusal ?? failure("NETWORK_UNREACHABLE", `No validator lists users and machines: ${validators.join(", ")}.`);
+  throw refusal ?? failure("NETWORK_UNREACHABLE", `No validator lists users and machines: ${reason}.`);
 }
 
 /** The first of these users who has the account. */

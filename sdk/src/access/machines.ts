@@ -3,8 +3,9 @@ import type { JsonRpcApiProvider, Signer } from "ethers";
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import { chainError } from "../errors/revert.ts";
+import { encodeWorkerProfile, type WorkerProfile } from "../pools/profile.ts";
 import { quotaErrorIn } from "../rpc/refusals.ts";
-import { JOIN_METHOD } from "./methods.ts";
+import { JOIN_METHOD, PROFILE_METHOD } from "./methods.ts";
 
 /** Like a host name. */
 export const MACHINE_NAME: RegExp = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,63}$/u;
@@ -43,10 +44,24 @@ export async function joinAsMachine(client: Client, request: JoinRequest): Promi
   const ownerSignature = await request.owner.signMessage(statement);
   const operatorSignature = await request.operator.signMessage(statement);
   const params = [{ name, isNameChosen, hash, ownerSignature, operatorSignature }];
+  return (await askValidator(client, { method: JOIN_METHOD, params, action: "Joining the network" }, signal)).name;
+}
+
+/** Has a validator record the profile of the machine whose secret the client uses. That takes neither stake nor gas. */
+export async function recordProfile(client: Client, profile: WorkerProfile, signal: AbortSignal): Promise<void> {
+  const params = [encodeWorkerProfile(profile)];
+  await askValidator(client, { method: PROFILE_METHOD, params, action: "Recording the machine's profile" }, signal);
+}
+
+async function askValidator(
+  client: Client,
+  { method, params, action }: { readonly method: string; readonly params: unknown[]; readonly action: string },
+  signal: AbortSignal,
+): Promise<{ readonly name?: string }> {
   try {
-    return (await abortable((client.provider as JsonRpcApiProvider).send(JOIN_METHOD, params), signal)).name;
+    return await abortable((client.provider as JsonRpcApiProvider).send(method, params), signal);
   } catch (error) {
     signal.throwIfAborted();
-    throw quotaErrorIn(error) ?? chainError(error, "Joining the network");
+    throw quotaErrorIn(error) ?? chainError(error, action);
   }
 }

@@ -20,8 +20,8 @@ export {
   isLab,
   userWithAccount,
 } from "../access/directory.ts";
-export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
-export { JOIN_METHOD, STOP_METHOD } from "../access/methods.ts";
+export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME, recordProfile } from "../access/machines.ts";
+export { JOIN_METHOD, PROFILE_METHOD, STOP_METHOD } from "../access/methods.ts";
 export { IDS_PER_STOP, STOPPED_SECONDS, sendStopOrder, stopOrdersFor } from "../access/stop-order.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 export { trustedPoolIn } from "../access/trust.ts";
@@ -75,7 +75,8 @@ export {
 } from "../logs/http.ts";
 export { WarningScanner } from "../logs/warnings.ts";
 export type { EscrowEvent, EscrowRange } from "../members/escrows.ts";
-export { getNetworkPool } from "../pools/network-pool.ts";
+export { directoryIfInvited, getNetworkPool } from "../pools/network-pool.ts";
+export { decodeWorkerProfile } from "../pools/profile.ts";
 export { encodeNodeLabel, nodesIn, pseudonymOf, withNodeLabel } from "../protocol/node-label.ts";
 export { postRetry } from "../requester/children/retry.ts";
 export { continuesJob } from "../requester/children/retry-link.ts";

@@ -7,7 +7,7 @@ export { storageKeys } from "../node/scheduler/storage-keys.ts";
 export { wholeOf } from "../private/blobs.ts";
 export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";
-export { STATEMENT_PROGRAM } from "../protocol/statement-job.ts";
+export { isStatementJob, STATEMENT_PROGRAM } from "../protocol/statement-job.ts";
 export {
   disputeId,
   type Finding,

@@ -26,6 +26,11 @@ export async function getNetworkPool(client: Client, signal?: AbortSignal): Prom
   return (await directoryIfInvited(client, signal))?.pool;
 }
 
+/** @throws ConunError `CHAIN_UNAVAILABLE` */
+export async function getLabMachines(client: Client, signal?: AbortSignal): Promise<Directory["machines"]> {
+  return (await directoryIfInvited(client, signal))?.machines ?? [];
+}
+
 /**
  * Owners, in lower case, that have lost their place in the network's pool. The chain lists them until the pool's manager
  * has removed them, and that validator may be down.

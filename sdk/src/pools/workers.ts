@@ -2,7 +2,8 @@ import { getOwnerOf } from "../client/actions/registry/operators.ts";
 import type { Client } from "../client/client.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
 import { type WriteOptions, type Written, writeContract } from "../client/write.ts";
-import type { Address } from "../protocol/primitives.ts";
+import { labMachinesOf } from "../extensions/client.ts";
+import { type Address, address, sameAddress } from "../protocol/primitives.ts";
 import { getPoolsContract } from "./contract.ts";
 import { decodeWorkerProfile, encodeWorkerProfile, type WorkerProfile } from "./profile.ts";
 import { getPoolMembers, type PoolParameters } from "./read.ts";
@@ -51,17 +52,26 @@ export async function getWorkerProfile(
 }
 
 /**
- * The workers of a pool's members that are authorised and have published a valid profile. They need not be online.
+ * The workers of a pool's members that are authorised and have published a valid profile, and a trusted lab's machines among
+ * them. They need not be online.
  *
  * @throws ConunError `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`.
  * @example const withGpus = (await getPoolWorkers(client, { pool: 3 })).filter(({ profile }) => profile.containers?.gpus.length);
  */
 export async function getPoolWorkers(client: Client, parameters: PoolParameters): Promise<PoolWorker[]> {
-  const contract = await getPoolsContract(client, parameters);
-  const workersOf = async (owner: Address): Promise<PoolWorker[]> =>
-    readWorkers(client, owner, await readContract(client, contract, "operatorsOf", { owner }, parameters), parameters);
+  const [contract, members, machines] = await Promise.all([
+    getPoolsContract(client, parameters),
+    getPoolMembers(client, parameters),
+    labMachinesOf(client, parameters.signal),
+  ]);
+  const workersOf = async (owner: Address): Promise<PoolWorker[]> => {
+    const { operator, profile } = machines.find((machine) => sameAddress(machine.owner, owner)) ?? {};
+    if (operator && profile) return [{ owner, operator: address(operator), profile }];
+    const operators = await readContract(client, contract, "operatorsOf", { owner }, parameters);
+    return readWorkers(client, owner, operators, parameters);
+  };
   const workers: PoolWorker[] = [];
-  for (const owners of chunks(await getPoolMembers(client, parameters), PARALLEL_MEMBERS)) {
+  for (const owners of chunks(members, PARALLEL_MEMBERS)) {
     workers.push(...(await Promise.all(owners.map(workersOf))).flat());
   }
   return workers;

@@ -57,6 +57,7 @@ export interface MachineSessionOptions {
   run(task: MachineTask, done: (outcome?: Outcome) => void): TaskRun;
   /** Milliseconds of a monotonic clock. */
   now(): number;
+  onDirectory?(): void;
 }
 
 interface Held {
@@ -152,6 +153,7 @@ export class MachineSession {
   receive(message: ToMachine, payload: Uint8Array): void {
     if (message.type === "job") this.#jobs.set(message.job, { ...message, description: payload });
     else if (message.type === "forget") this.#jobs.delete(message.job);
+    else if (message.type === "directory") this.#options.onDirectory?.();
     else if (message.type === "drop") this.#drop(message.task);
     // A task of an unknown job was sent before the last `hello`, which has returned it.
     else if (this.#jobs.has(message.job)) {

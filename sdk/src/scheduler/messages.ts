@@ -82,6 +82,8 @@ const settingsSchema = z.object({
   checks: job.optional(),
   /** Whether readers check it only on request. */
   isUnchecked: z.boolean().optional(),
+  /** The confidence that its user's readers check for, unless they name another. */
+  confidence: z.number().gt(0).lt(1).optional(),
   comparison: comparisonSchema.optional(),
 });
 
@@ -164,6 +166,7 @@ export interface TaskResult {
 export interface CheckState {
   /** Whether readers check the job only on request. */
   readonly isOff: boolean;
+  readonly confidence?: number | undefined;
   /** That of the job, or the one that has found its last difference. */
   readonly comparison: StoredComparison;
   /** The differences that are not decided yet. */
@@ -221,6 +224,8 @@ export type ToMachine =
       readonly isPrivate: boolean;
     }
   | { readonly type: "forget"; readonly job: number }
+  /** The network's directory has changed in a way that concerns machines. */
+  | { readonly type: "directory" }
   /** The payload is the task's input. A repeated task was assigned before, so it may have a checkpoint. */
   | (Record<"task" | "job" | "index", number> & { readonly type: "run"; readonly isRepeated: boolean } & Resources)
   /** The server has stored the task's result, or has withdrawn the task. */

@@ -56,7 +56,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
     found.push({ key: "payouts", text: `${what} ${todo}`, over: "Public nodes can be paid again.", patienceMs: 0 });
   }
   const gas = BigInt(status.account.gas);
-  if (status.account.paysInCon && gas < lowGas(minGas)) {
+  if (status.account.paysInCon && !status.stakesOnDemand && gas < lowGas(minGas)) {
     const text = `The operator's gas runs low: ${roughAmount(gas)} CON are left. ${refillText(status.operator)}`;
     found.push({ key: "gas-low", text, over: "The operator has enough for gas again.", patienceMs: 0 });
   }

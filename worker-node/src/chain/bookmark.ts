@@ -26,6 +26,11 @@ export class Bookmark extends Component<BookmarkParts> {
     this.#latest = cursor;
   }
 
+  /** Leaves out the blocks up to this place, in which no job was posted that concerns the worker. */
+  skipTo(cursor: Cursor): void {
+    this.parts.notes.set(CURSOR, cursor);
+  }
+
   round(): void {
     if (this.#latest === undefined || steadyNow() <= this.#keptAt + KEEP_MS) return;
     this.#keptAt = steadyNow();

@@ -41,8 +41,6 @@ export interface FollowerOptions {
   readonly clock: Clock;
   readonly log: Logger;
   readonly polling: PollingSchedule;
-  /** Where to begin; undefined: at the deployment. */
-  readonly from: Cursor | undefined;
   readonly onPage: (cursor: Cursor, events: readonly MarketEvent[]) => void;
   /** Called when the view is whole again after blocks were undone or events were missed, before the page's `onPage`. */
   readonly onRewound: (reorganised: boolean) => void;
@@ -98,7 +96,6 @@ export class Follower extends Component<FollowerOptions> {
 
   constructor(options: FollowerOptions) {
     super(options);
-    this.#from = options.from;
     this.#endpoints = new EndpointLog({ pool: options.client.rpc, log: options.log });
   }
 
@@ -120,9 +117,14 @@ export class Follower extends Component<FollowerOptions> {
     return this.#waiting.size > 0;
   }
 
-  /** Resolves when the view has caught up with the chain as it is now. Waits for an endpoint that does not answer. */
-  async start(signal: AbortSignal): Promise<void> {
+  /**
+   * Resolves when the view has caught up with the chain as it is now. Waits for an endpoint that does not answer.
+   *
+   * @param from Where to begin; by default at the deployment.
+   */
+  async start(signal: AbortSignal, from?: Cursor): Promise<void> {
     const { client, log } = this.parts;
+    this.#from = from;
     this.#head = await throughOutage(() => client.provider.getBlockNumber(), signal, withoutLimit(log));
     this.#loop = this.#run();
     await this.reached(this.#head, signal);

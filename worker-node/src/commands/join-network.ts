@@ -1,23 +1,28 @@
 import { existsSync } from "node:fs";
 import type { Settings } from "@conun/cli-kit/internal";
-import { failure, getAllotmentOf, getOwnerOf } from "@conun/sdk";
-import { MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
-import { getUsage } from "@conun/sdk/members";
+import { getOwnerOf } from "@conun/sdk";
+import { getDirectory } from "@conun/sdk/internal/pools";
 import { createKeystore, filePassword } from "@conun/sdk/node";
 import { changeConfig } from "../config/edit.ts";
 import { type LoadedConfig, loadAgain } from "../config/load.ts";
 import { claimFiles } from "../config/shared-home.ts";
 import { allowsContainers } from "../strategy/container-policy.ts";
 import { mountsText, requireNetworkPool, TRUSTS_INVITED } from "./containers.ts";
-import { type CommandContext, networkOf, reading } from "./context.ts";
+import { type CommandContext, reading } from "./context.ts";
 import { initialise } from "./initialise.ts";
 import { joinMachine, untilInPool } from "./join-machine.ts";
 import { joinAsService } from "./join-service.ts";
 import { mountEntry, withMounts } from "./mount-entries.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
 import { passwordBeside } from "./service-password.ts";
-import { scopesOf } from "./stake-allocation.ts";
-import { ensurePassword, QUICK_KEYSTORE, silent, stakeFromInvitation } from "./stake-wallet.ts";
+import {
+  drawMachineStake,
+  ensurePassword,
+  isFunded,
+  QUICK_KEYSTORE,
+  stakeFromInvitation,
+  termsOf,
+} from "./stake-wallet.ts";
 import { startCommand } from "./start.ts";
 import { localState } from "./status.ts";
 
@@ -50,7 +55,7 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
   await startCommand(context, { drainSeconds: DRAIN_SECONDS });
 }
 
-/** Makes keys and configuration, and draws gas and stake from an invitation. Finished steps are skipped. */
+/** Makes keys and configuration, and draws gas and stake from an invitation unless the lab has a scheduler. Finished steps are skipped. */
 export async function setUpInvited(
   given: CommandContext,
   invitation: string,
@@ -76,12 +81,12 @@ export async function setUpInvited(
     "containers.mounts": mounts,
     "stake.follow_upgrades": machine && true,
   });
-  if (!(await isFunded(context))) {
-    if (machine === undefined) await stakeFromInvitation(context, stake);
-    else {
-      out.note("setting this machine up");
-      await stakeFromInvitation(silent(context), stake, String(MACHINE_GAS_CON));
-    }
+  if (machine === undefined) {
+    if (!(await isFunded(context))) await stakeFromInvitation(context, stake);
+  } else {
+    out.note("setting this machine up");
+    const directory = await reading(context, (client) => getDirectory(client, context));
+    if (directory?.scheduler === undefined) await drawMachineStake(context);
   }
   out.note(machine === undefined ? await nextSteps(context) : await untilInPool(context, machine));
   const { config } = context.loaded;
@@ -97,19 +102,6 @@ const withSettings = (context: CommandContext, settings: Settings): CommandConte
   ...context,
   loaded: loadAgain(context.loaded, settings),
 });
-
-async function termsOf(context: CommandContext): Promise<{ user: string; stake: bigint; isForMachines: boolean }> {
-  const { loaded, signal } = context;
-  const { members = [] } = await networkOf(loaded, context);
-  const { users, caller } = await getUsage([loaded.config.network, ...members.map(({ url }) => url)], { signal });
-  const own = users.find(({ name }) => name === caller) ?? users[0];
-  if (own?.stake == null) {
-    const hint =
-      "Use the invitation for machines, or have the administrator allow a worker: conun network quota NAME --worker";
-    throw failure("QUOTA_EXCEEDED", "This invitation does not allow workers.", { hint });
-  }
-  return { user: own.name, stake: BigInt(own.stake), isForMachines: own.machines !== undefined };
-}
 
 async function nextSteps(context: CommandContext): Promise<string> {
   const operator = await operatorAddress(context.loaded);
@@ -152,16 +144,4 @@ async function configure(given: CommandContext, settings: Settings): Promise<Com
   const { configFile, madeConfig } = await initialise(context, { password: [], settings: initial });
   if (!madeConfig) await changeConfig(configFile, settings);
   return withSettings(context, {});
-}
-
-/** Gas comes last, so a run that was interrupted may have left stake without it. */
-async function isFunded(context: CommandContext): Promise<boolean> {
-  const { signal } = context;
-  const operator = await operatorAddress(context.loaded);
-  return reading(context, async (client) => {
-    const allotments = await Promise.all(
-      scopesOf(client.deployment).map(({ address }) => getAllotmentOf(client, { operator, market: address, signal })),
-    );
-    return allotments.every((id) => id !== 0) && (await client.provider.getBalance(operator)) > 0n;
-  });
 }

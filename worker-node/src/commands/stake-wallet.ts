@@ -3,14 +3,17 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { withClient } from "@conun/cli-kit/internal";
-import { type Address, ConunError, formatCon } from "@conun/sdk";
+import { type Address, ConunError, failure, formatCon, getAllotmentOf } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/internal/node";
-import { drawAllowance } from "@conun/sdk/members";
+import { MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
+import { drawAllowance, getUsage } from "@conun/sdk/members";
 import { createKeystore, filePassword, keystoreAddress } from "@conun/sdk/node";
 import { VoidSigner } from "ethers";
 import type { LoadedConfig } from "../config/load.ts";
-import { type CommandContext, networkOf } from "./context.ts";
+import { type CommandContext, networkOf, reading } from "./context.ts";
+import { operatorAddress } from "./operator.ts";
 import { stakeSetup } from "./stake.ts";
+import { scopesOf } from "./stake-allocation.ts";
 import { stakeMove } from "./stake-move.ts";
 
 /** A random password cannot be guessed, so opening its key need not be slow. */
@@ -41,7 +44,7 @@ const asStep = (context: CommandContext): CommandContext => ({
 });
 
 /** A machine's stake is the network's business, and not its owner's. */
-export const silent = (context: CommandContext): CommandContext => ({
+const silent = (context: CommandContext): CommandContext => ({
   ...context,
   out: { ...context.out, note: () => undefined },
 });
@@ -66,6 +69,39 @@ export async function stakeFromInvitation(context: CommandContext, amount: bigin
   });
   out.note(`${owner} has staked ${formatCon(amount)} CON.`);
   out.note(`For \`stake\` commands, add: --wallet ${files.wallet} --wallet-password-file ${files.walletPasswordFile}`);
+}
+
+export async function termsOf(
+  context: CommandContext,
+): Promise<{ user: string; stake: bigint; isForMachines: boolean }> {
+  const { loaded, signal } = context;
+  const { members = [] } = await networkOf(loaded, context);
+  const { users, caller } = await getUsage([loaded.config.network, ...members.map(({ url }) => url)], { signal });
+  const own = users.find(({ name }) => name === caller) ?? users[0];
+  if (own?.stake == null) {
+    const hint =
+      "Use the invitation for machines, or have the administrator allow a worker: conun network quota NAME --worker";
+    throw failure("QUOTA_EXCEEDED", "This invitation does not allow workers.", { hint });
+  }
+  return { user: own.name, stake: BigInt(own.stake), isForMachines: own.machines !== undefined };
+}
+
+/** Gas comes last, so a run that was interrupted may have left stake without it. */
+export async function isFunded(context: CommandContext): Promise<boolean> {
+  const { signal } = context;
+  const operator = await operatorAddress(context.loaded);
+  return reading(context, async (client) => {
+    const allotments = await Promise.all(
+      scopesOf(client.deployment).map(({ address }) => getAllotmentOf(client, { operator, market: address, signal })),
+    );
+    return allotments.every((id) => id !== 0) && (await client.provider.getBalance(operator)) > 0n;
+  });
+}
+
+/** Gives a lab's machine its stake and gas, unless it has them. */
+export async function drawMachineStake(context: CommandContext): Promise<void> {
+  if (await isFunded(context)) return;
+  await stakeFromInvitation(silent(context), (await termsOf(context)).stake, String(MACHINE_GAS_CON));
 }
 
 /** Follows an upgrade of the market without the machine's owner. */

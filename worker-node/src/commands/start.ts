@@ -142,6 +142,9 @@ async function serve(
           moveStake: async (_, signal) => (await import("./stake-wallet.ts")).moveMachineStake({ ...context, signal }),
         }),
       },
+      drawStake: loaded.config.stake.follow_upgrades
+        ? async (signal) => (await import("./stake-wallet.ts")).drawMachineStake({ ...context, signal })
+        : undefined,
       dataDir: loaded.stateDir,
       lockDir: loaded.lockDir,
       config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
@@ -186,8 +189,9 @@ async function serve(
   if (poor !== undefined) out.note(poor);
   const blind = works && !isPlain ? cannotTell(worker.status().profit) : undefined;
   if (blind !== undefined) out.note(`${blind.what} ${blind.todo}`);
-  const hasStake = worker.status().account.allottedUnits !== "0";
-  if (isFirst && works && !hasStake && out.format === "text") void showNewcomer(context);
+  const { account, stakesOnDemand } = worker.status();
+  const lacksStake = account.allottedUnits === "0" && !stakesOnDemand;
+  if (isFirst && works && lacksStake && out.format === "text") void showNewcomer(context);
   const lost = AbortSignal.any([worker.lost, refused.signal]);
   await untilAborted(AbortSignal.any([signal, lost, worker.superseded]));
   if (lost.aborted) {

@@ -56,7 +56,8 @@ export async function whyCommand(context: CommandContext): Promise<void> {
     try {
       const now = await judgeNow(context, state.operator as Hex);
       ({ profit, refusals } = now);
-      obstacles.push(...accountObstacles({ ...now, works: true }, context.loaded.config.gas.min_balance));
+      if (!state.status?.stakesOnDemand)
+        obstacles.push(...accountObstacles({ ...now, works: true }, context.loaded.config.gas.min_balance));
     } catch (error) {
       const { code, message, hint } = describeError(error);
       if (code === "CHAIN_UNAVAILABLE") obstacles = obstacles.map(duringOutage);

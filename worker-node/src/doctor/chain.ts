@@ -24,6 +24,7 @@ import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-budget.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import { bonds } from "./bonds.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
@@ -32,7 +33,7 @@ import { owedToNodes, payouts } from "./payouts.ts";
 import { prices } from "./prices.ts";
 import { requests } from "./requests.ts";
 
-/** Checks of endpoints, contracts, clock, gas and, unless the machine only watches, stake. */
+/** Checks of endpoints, contracts, clock, gas and, unless the machine only watches, stake. A lab's machine may need neither. */
 export function chainChecks(
   loaded: LoadedConfig,
   network: NetworkDefinition,
@@ -44,9 +45,13 @@ export function chainChecks(
   });
   const owed = owedToNodes(loaded);
   const endpoints = network.rpc.map((url) => endpointCheck(url, network.deployment, signal));
-  return [
+  const ofNetwork = [
     ...(network.members === undefined ? endpoints : [membersCheck(endpoints)]),
     { name: "contracts", run: () => contracts(network, signal) },
+  ];
+  if (readStatus(loaded.stateDir)?.stakesOnDemand) return ofNetwork;
+  return [
+    ...ofNetwork,
     { name: "logs", run: () => withClient({ ...network, signal }, (client) => logs(client, signal)) },
     { name: "requests", run: async () => [requests(network.deployment)] },
     withOwn("gas", (client, operator) => gas(loaded, client, operator)),

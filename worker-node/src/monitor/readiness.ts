@@ -23,7 +23,7 @@ export interface Watched {
 /** Whether a worker can do what it is there for. @param minGas Wei below which nothing is claimed. */
 export function checksOf({ status: ask, touch }: Watched, minGas: bigint): readonly Check[] {
   const status = ask();
-  const { account, chain, fleet, run, state, works } = status;
+  const { account, chain, fleet, run, stakesOnDemand, state, works } = status;
   if (state === "starting") return [{ name: "worker", ok: false, reason: "It is starting and reading the chain." }];
   const obstacles = obstaclesIn(status, minGas);
   const check = (name: Check["name"], isMeant: (code: string) => boolean, fine: string): Check => {
@@ -34,10 +34,10 @@ export function checksOf({ status: ask, touch }: Watched, minGas: bigint): reado
     { name: "worker", ok: state === "working", reason: `It is ${state}.` },
     check("chain", (code) => code.startsWith("chain-"), `Block ${chain.block} was read.`),
     journalCheck(touch),
-    check("gas", (code) => code === "no-coins", "The operator can pay for transactions."),
+    ...(stakesOnDemand ? [] : [check("gas", (code) => code === "no-coins", "The operator can pay for transactions.")]),
     check("tasks", (code) => code === (run?.hold && reasonOf(run.hold)), "They may run."),
   ];
-  if (works)
+  if (works && !stakesOnDemand)
     checks.push(
       stakeCheck(
         check("stake", (code) => code === "no-owner", ""),

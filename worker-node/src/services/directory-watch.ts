@@ -6,8 +6,10 @@ import {
   type DirectoryMachine,
   type DirectoryUser,
   getDirectory,
+  isInvitationRefused,
   isLab,
 } from "@conun/sdk/internal/pools";
+import { isStatementJob } from "@conun/sdk/internal/scheduler";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
 import type { MarketView } from "../chain/market-view.ts";
@@ -24,6 +26,8 @@ interface DirectoryWatchParts {
   readonly market: Pick<MarketView, "jobs">;
   readonly signal: AbortSignal;
   readonly wake: () => void;
+  /** Hears that the network no longer admits the worker. */
+  readonly onRefused?: ((error: Error) => void) | undefined;
 }
 
 /** What the services of closed networks work with: they read the whole directory. */
@@ -35,6 +39,10 @@ export interface LabShared extends Shared {
 export class DirectoryWatch extends Component<DirectoryWatchParts> implements NetworkFacts {
   /** Undefined on a network without a directory, and until the first answer. It is kept while no validator answers. */
   current: Directory | undefined;
+  /** Why the last request failed, if it did. */
+  error: string | undefined;
+  /** Unix milliseconds of the last answer. */
+  seenAt = 0;
   #users = new Map<string, DirectoryUser>();
   #askedAt = Number.NEGATIVE_INFINITY;
   #reading: Promise<boolean> | undefined;
@@ -51,6 +59,11 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
     return this.current?.trusted === true;
   }
 
+  /** Whether this worker is one of the machines of a lab that has a scheduler. */
+  get isScheduled(): boolean {
+    return this.current?.scheduler !== undefined && this.machine !== undefined;
+  }
+
   /** The user who pays for jobs from an account. */
   userOf(account: string): DirectoryUser | undefined {
     return this.#users.get(account.toLowerCase());
@@ -64,8 +77,14 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
 
   see(events: readonly MarketEvent[]): void {
     const isNews = (event: MarketEvent): boolean =>
-      event.name === "JobPosted" && this.userOf(event.spec.requester)?.state !== "active";
-    if (events.some(isNews)) this.#askedAt = Number.NEGATIVE_INFINITY;
+      event.name === "JobPosted" && !isStatementJob(event) && this.userOf(event.spec.requester)?.state !== "active";
+    if (events.some(isNews)) this.expire();
+  }
+
+  /** Has it read again in the next round. */
+  expire(): void {
+    this.#askedAt = Number.NEGATIVE_INFINITY;
+    this.parts.wake();
   }
 
   round(): void {
@@ -81,12 +100,17 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
   }
 
   async #ask(): Promise<boolean> {
-    const { log, signal } = this.parts;
+    const { log, onRefused, signal } = this.parts;
     this.#askedAt = steadyNow();
     try {
       await this.#read();
+      this.error = undefined;
+      this.seenAt = Date.now();
       return true;
     } catch (error) {
+      this.error = describeError(error).message;
+      // A network that was opened again refuses only its directory.
+      if (isInvitationRefused(error) && this.current?.scheduler !== undefined) onRefused?.(error);
       if (!signal.aborted) log.debug({ error: describeError(error) }, "the network's directory could not be read");
       return false;
     } finally {

@@ -7,10 +7,15 @@ interface RoundsParts {
   readonly follower: Follower;
   /** In the order of their turns. */
   readonly services: readonly Service[];
+  /** Those of them that also run before the worker follows the market. */
+  readonly independent: readonly Service[];
 }
 
 /** One look at the world and what follows from it, again and again. */
 export class Rounds extends Component<RoundsParts> implements Service {
+  /** Set once the worker has read the market, and has taken up its obligations there. */
+  isOnMarket = false;
+
   see(events: readonly MarketEvent[]): void {
     for (const service of this.parts.services) service.see?.(events);
   }
@@ -20,10 +25,11 @@ export class Rounds extends Component<RoundsParts> implements Service {
   }
 
   async round(): Promise<void> {
-    const { follower, services } = this.parts;
-    for (const service of services) {
+    const { follower, independent, services } = this.parts;
+    const { isOnMarket } = this;
+    for (const service of isOnMarket ? services : independent) {
       // A fork may come while one has its turn: the market is empty then until it was read again.
-      if (!follower.ready) return;
+      if (isOnMarket && !follower.ready) return;
       await service.round?.();
     }
   }

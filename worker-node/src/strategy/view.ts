@@ -1,5 +1,5 @@
-import type { Address, AllotmentId, Hex, JobSpec } from "@conun/sdk";
-import type { BatchState } from "@conun/sdk/internal";
+import { type Address, type AllotmentId, batchCount, type Hex, type JobSpec } from "@conun/sdk";
+import { type BatchState, isBatchOver } from "@conun/sdk/internal";
 
 /** A batch that was touched. */
 export interface BatchView extends BatchState {
@@ -70,3 +70,6 @@ export interface AtWork extends Pick<Self, "operator" | "owner"> {
 export function batchKey(job: Hex, batch: bigint): string {
   return `${job}/${batch}`;
 }
+
+export const isUnfinished = ({ spec, batches }: JobView): boolean =>
+  BigInt(batches.size) < batchCount(spec) || ![...batches.values()].every(({ status }) => isBatchOver(status));

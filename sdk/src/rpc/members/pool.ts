@@ -1,5 +1,5 @@
 import { sleep } from "../../abort.ts";
-import { JOIN_METHOD, STOP_METHOD } from "../../access/methods.ts";
+import { JOIN_METHOD, PROFILE_METHOD, STOP_METHOD } from "../../access/methods.ts";
 import { backoffDelay } from "../../backoff.ts";
 import { failure } from "../../errors/failure.ts";
 import { ALLOWANCE_METHOD } from "../../protocol/access.ts";
@@ -62,7 +62,7 @@ export class MemberPool extends RpcPool {
     // Of two members that sent the same permit, one would pay for a transaction that fails. Two would both send CON.
     if (
       this.endpoints.length === 1 ||
-      [RELAY_METHOD, ALLOWANCE_METHOD, JOIN_METHOD, STOP_METHOD].includes(payload.method)
+      [RELAY_METHOD, ALLOWANCE_METHOD, JOIN_METHOD, PROFILE_METHOD, STOP_METHOD].includes(payload.method)
     )
       return super.ask(payload);
     if (steadyNow() - this.#lookedAt > this.options.checkEveryMs) this.#look();

@@ -24,6 +24,8 @@ interface SchedulerNodeParts extends ScheduledProgramParts, Pick<LabShared, "gat
   readonly checkpoints: ScheduledProgramParts["checkpoints"] & Pick<Checkpoints, "isHandingOverScheduled">;
   /** Whether it must take no further task: it is stopping, or a job of the market waits for a thread. */
   readonly isHeldBack: () => boolean;
+  /** The server may have been restored from a backup since the last connection. */
+  readonly onConnected: () => void;
 }
 
 const TICK_MS = 250;
@@ -38,6 +40,7 @@ export class SchedulerNode implements Service {
     offer: NO_OFFER,
     now: steadyNow,
     run: (task, done) => this.#run(task, done),
+    onDirectory: () => this.#parts.directory.expire(),
   });
   readonly #programs: ScheduledPrograms;
   #validator = "";
@@ -87,8 +90,7 @@ export class SchedulerNode implements Service {
     this.#session.setOffer(this.#offer());
     this.#session.tick();
     this.#session.setPaused(now - this.#unpausedAt > PAUSING_MS);
-    const isMember = directory.current?.scheduler !== undefined && directory.machine !== undefined;
-    if (!isMember) this.#disconnect();
+    if (!directory.isScheduled) this.#disconnect();
     else if (containers.status?.state !== "testing") this.#connect();
     this.#programs.unloadIdle();
   }
@@ -104,12 +106,15 @@ export class SchedulerNode implements Service {
 
   #connect(): void {
     if (this.#link !== undefined || this.#closing !== undefined) return;
-    const { log } = this.#parts;
+    const { directory, log, onConnected } = this.#parts;
     const onOpen = (): void => {
       this.#lastError = "";
+      directory.expire();
+      onConnected();
       log.info("connected to the lab's scheduler");
     };
     const onError = (cause: Error): void => {
+      directory.expire();
       if (cause.message !== this.#lastError)
         log.warn({ error: describeError(cause) }, "no connection to the scheduler");
       this.#lastError = cause.message;

@@ -50,7 +50,8 @@ export function obstaclesIn(status: WorkerStatus, minGas: bigint): Obstacle[] {
       todo: "Check the endpoints with conun-worker doctor.",
     });
   const refill = account.paysInCon ? refillText(operator) : undefined;
-  found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas), refill }, minGas));
+  if (!status.stakesOnDemand)
+    found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas), refill }, minGas));
   if (status.newMarket !== undefined) {
     const what = `The network has a new market, ${status.newMarket}, and new jobs go there.`;
     const waits = "The worker switches when its results in the old market are final.";

@@ -1,12 +1,11 @@
-import { batchCount } from "@conun/sdk";
-import { isBatchOver } from "@conun/sdk/internal";
 import { causeOfRefusal, isRoutine, type ReportedJob, reportedId, type WorkerReport } from "@conun/sdk/internal/status";
 import { isPrivate } from "@conun/sdk/private";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { DETAILED_REFUSALS, FULL_DISK_STATE, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
 import { addUsage, type Capacity, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
-import type { JobView } from "../../strategy/view.ts";
+import { isUnfinished, type JobView } from "../../strategy/view.ts";
+import type { MarketNeed } from "../market-need.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { JobRefusals } from "../work/refusal-book.ts";
@@ -23,14 +22,12 @@ interface OwnReportParts
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly disk: Pick<DiskWatch, "isFull">;
   readonly isDraining: () => boolean;
+  readonly marketNeed: Pick<MarketNeed, "quietBlock">;
   /** What the tasks of a lab's scheduler occupy. */
   readonly scheduled: () => Usage;
   /** Whether the whole network runs on this machine. */
   readonly isLocal: boolean;
 }
-
-const isUnfinished = ({ spec, batches }: JobView): boolean =>
-  BigInt(batches.size) < batchCount(spec) || !batches.values().every(({ status }) => isBatchOver(status));
 
 /** Builds the report that goes with this worker's heartbeats. */
 export class OwnReport extends Component<OwnReportParts> {
@@ -40,10 +37,11 @@ export class OwnReport extends Component<OwnReportParts> {
   }
 
   build(): WorkerReport {
-    const { client, containers, disk, gate, isDraining, market } = this.parts;
+    const { client, containers, disk, gate, isDraining, market, marketNeed } = this.parts;
     const { status } = containers;
     const unfinished = [...market.jobs].filter(isUnfinished);
-    const block = unfinished.reduce((first, { postedBlock }) => Math.min(first, postedBlock), market.block);
+    const newest = Math.max(market.block, marketNeed.quietBlock);
+    const block = unfinished.reduce((first, { postedBlock }) => Math.min(first, postedBlock), newest);
     const obstacle = disk.isFull ? FULL_DISK_STATE : gate.hold && HOLD_STATES[gate.hold.reason];
     const report: WorkerReport = {
       state: "ready",

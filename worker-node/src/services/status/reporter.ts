@@ -1,13 +1,16 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { shortLine } from "@conun/sdk/internal/status";
+import type { ChainState } from "../../chain/follower.ts";
 import { Component } from "../../component.ts";
 import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
+import type { LabShared } from "../directory-watch.ts";
 import type { Disputes } from "../disputes/disputes.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
-import type { Service, Shared } from "../service.ts";
+import type { Service } from "../service.ts";
+import type { StakeOnDemand } from "../stake-on-demand.ts";
 import type { UpgradeWatch } from "../upgrade-watch.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
@@ -27,7 +30,7 @@ const REPORT_MS = 1_000;
 export class Reporter
   extends Component<
     Pick<
-      Shared,
+      LabShared,
       | "account"
       | "client"
       | "computer"
@@ -53,6 +56,7 @@ export class Reporter
       readonly preparer: Pick<Preparer, "known">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
+      readonly stakeOnDemand: Pick<StakeOnDemand, "isDeferred">;
       readonly stopCost: Pick<StopCost, "wei">;
       readonly tally: Pick<TaskTally, "save">;
       readonly upgrade: Pick<UpgradeWatch, "newer">;
@@ -86,6 +90,14 @@ export class Reporter
     return profitOf(costs.basis, drafts.size === 0 ? refusals.nearest : undefined, duties.putOff);
   }
 
+  /** A lab's machine that does not follow the chain hears from its server through the directory. */
+  #chainState(): ChainState {
+    const { directory, follower } = this.parts;
+    const { current, error, seenAt } = directory;
+    if (follower.state.seenAt > 0 || current === undefined) return { ...follower.state, block: follower.newest };
+    return { ...follower.state, block: current.block, seenAt, error };
+  }
+
   #jobsInHand(): WorkerStatus["jobsInHand"] {
     const { drafts, preparer } = this.parts;
     const jobs = new Map(drafts.all.map(({ job }) => [job.id, job]));
@@ -96,7 +108,7 @@ export class Reporter
   }
 
   status(): WorkerStatus {
-    const { account, client, computer, config, follower, gate, market, startedAt, works } = this.parts;
+    const { account, client, computer, config, gate, market, startedAt, works } = this.parts;
     const { disputes, drafts, duties, refusals, refutations, replays, watcher } = this.parts;
     const { owner, gas, allocations, credit } = account.state;
     const { units, reservedUnits } = account.total;
@@ -123,11 +135,12 @@ export class Reporter
       finishing: this.parts.windDown.isFinishing || undefined,
       drained: this.parts.directory.machine?.isDraining || undefined,
       isLab: this.parts.directory.isLab || undefined,
+      stakesOnDemand: this.parts.stakeOnDemand.isDeferred || undefined,
       startedAt,
       updatedAt: Date.now(),
       operator: account.operator,
       owner,
-      chain: { ...follower.state, block: follower.newest, chainId: client.chainId, endpoints: endpointsOf(client.rpc) },
+      chain: { ...this.#chainState(), chainId: client.chainId, endpoints: endpointsOf(client.rpc) },
       account: {
         gas: String(gas),
         ...(client.deployment.exchange === undefined ? {} : { paysInCon: true }),

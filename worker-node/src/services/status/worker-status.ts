@@ -39,6 +39,8 @@ export interface WorkerStatus {
   readonly drained?: true | undefined;
   /** Set on a closed network with its own pool. */
   readonly isLab?: true | undefined;
+  /** Set on a lab's machine without stake or gas, which draws them by itself when a job of the market needs them. */
+  readonly stakesOnDemand?: true | undefined;
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly updatedAt: number;
