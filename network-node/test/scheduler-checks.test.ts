@@ -102,6 +102,14 @@ describe("the spot checks of a scheduler's job", function () {
       expect(textsOf(await read(job))).to.deep.equal(rightOutputs(TASKS));
     });
 
+    it("redoes the tasks that other machines have continued from checkpoints", async () => {
+      await lab.addMachines(right, wrong, right);
+      lab.isResumed = (task, run) => task % 5 === 4 && run === 1;
+      const { job, outputs, error } = await run(30, { check: { share: 0.01 } });
+      expect([outputs, error]).to.deep.equal([rightOutputs(30), undefined]);
+      expect(textsOf(await read(job))).to.deep.equal(rightOutputs(30));
+    });
+
     it("blames the one of two machines that cannot repeat its result, and gives it no further task", async () => {
       await lab.addMachines(right, Math.random);
       const { parts, seen } = reader();
@@ -186,7 +194,55 @@ describe("the spot checks of a scheduler's job", function () {
     });
   });
 
+  describe("for a reader that cannot take a result back", () => {
+    it("hands a chosen result out when its own check has passed, while the job goes on", async () => {
+      await lab.addMachines(right, right);
+      lab.holds = (task, run) => task === 1 && run === 2;
+      const { parts, seen } = reader();
+      const job = lab.submit(3, { ...parts, check: { mustConfirm: (task) => task === 1 } });
+      await until("the check runs", () => lab.starts[1] === 2 && seen.all.length === 2);
+      expect(seen.outputs[1]).to.equal(undefined);
+      lab.holds = () => false;
+      await until("the checked result", () => seen.all.length === 3);
+      job.end();
+      await job.done;
+      expect([seen.outputs, lab.starts, job.checks.checked]).to.deep.equal([rightOutputs(3), [1, 2, 1], 1]);
+    });
+
+    it("hands out only right results if all are chosen", async () => {
+      await lab.addMachines(right, wrong, right);
+      const { all, error } = await run(FEW, { check: { mustConfirm: () => true } });
+      expect([textsOf({ all }), error]).to.deep.equal([rightOutputs(FEW), undefined]);
+    });
+
+    it("fails if it has handed out an unchecked result of a faulty machine", async () => {
+      await lab.addMachines(right, wrong, right);
+      const { parts, seen } = reader();
+      const job = lab.submit(FEW, { ...parts, check: { mustConfirm: (task) => task >= FEW } });
+      await until("the first results", () => seen.all.length === FEW);
+      for (let task = FEW; task < 2 * FEW; task++) job.add({ stdin: Buffer.from(`<${task}>`) });
+      await rejects(job.done, { code: "RESULTS_UNVERIFIED", message: /pc1 .* were used without a check/ });
+    });
+
+    it("says so if no other machine can check a chosen result", async () => {
+      await lab.addMachines(right);
+      const { outputs, warnings } = await run(1, { check: { mustConfirm: () => true } });
+      expect(outputs).to.deep.equal(rightOutputs(1));
+      expect(warnings.join()).to.contain("Task 0 was not checked");
+    });
+  });
+
   describe("on request", () => {
+    it("checks for the confidence that the job was submitted with, also in a later reader", async () => {
+      await lab.addMachines(right, right);
+      const { job } = await run(FEW, { options: { confidence: 0.99 } });
+      expect(job.checks.checked).to.equal(FEW);
+      await read(job);
+      expect(totalStarts()).to.equal(3 * FEW);
+      await read(job, { share: 0 });
+      expect(totalStarts()).to.equal(3 * FEW);
+    });
+
     it("finds a single wrong result with a share of 1, and hands out none before that", async () => {
       const oddOnce = (task) => (task === 7 && lab.starts[7] === 1 ? wrong(task) : right(task));
       await lab.addMachines(oddOnce, oddOnce, oddOnce);

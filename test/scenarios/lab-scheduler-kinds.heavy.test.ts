@@ -3,7 +3,7 @@ import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { program } from "../../vm/test/lib/programs.ts";
+import { program, wat } from "../../vm/test/lib/programs.ts";
 import { type Computer, type Lab, startLab } from "../lib/lab.ts";
 import { joinDesktops, moveTraining, storedCopies } from "../lib/moving-training.ts";
 import { testImage } from "../lib/podman.ts";
@@ -41,6 +41,20 @@ const LONG = program(`(func (export "_start") (local $turn i64) (local $value i6
   (i64.store (i32.const 72) (local.get $value))
   (i64.store (i32.const 64) (local.get $turn))
   (call $write (i32.const 1) (i32.const 64) (i32.const 8)))`);
+
+/** It prints the years since 1970, after more steps than a trial has. */
+const LATE_YEAR = wat(`(module
+  (import "wasi_snapshot_preview1" "clock_time_get" (func $clock (param i32 i64 i32) (result i32)))
+  (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
+  (memory (export "memory") 1) (data (i32.const 0) "\\40\\00\\00\\00\\08")
+  (func (export "_start") (local $turn i64)
+  (loop $again
+    ${"(local.set $turn (i64.add (local.get $turn) (i64.const 0)))".repeat(100)}
+    (local.set $turn (i64.add (local.get $turn) (i64.const 1)))
+    (br_if $again (i64.lt_u (local.get $turn) (i64.const 100000000))))
+  (drop (call $clock (i32.const 0) (i64.const 0) (i32.const 64)))
+  (i64.store (i32.const 64) (i64.div_u (i64.load (i32.const 64)) (i64.const 31557600000000000)))
+  (drop (call $write (i32.const 1) (i32.const 0) (i32.const 1) (i32.const 8)))))`);
 
 describeWithEngines("each kind of job in a lab with a scheduler", function () {
   this.timeout(900_000);
@@ -99,6 +113,12 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     const before = await newestJob();
     expect(await ada.refused(`conun job map year.js ${lines("b", [1, 2])}`)).to.match(/date|clock/);
     expect((await newestJob()).jobId).to.equal(before.jobId);
+  });
+
+  it("cancels a job whose date check outlasts the trial, before any result", async () => {
+    writeFileSync(join(ada.folder, "age.wasm"), LATE_YEAR);
+    expect(await ada.refused(`conun job map age.wasm ${lines("age", [1])}`)).to.contain("another year");
+    expect(globSync("age-out/*.out", { cwd: ada.folder })).to.deep.equal([]);
   });
 
   it("runs Python's functions in the sandbox", async () => {

@@ -7,11 +7,12 @@ import { expect } from "chai";
 import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { program } from "../../vm/test/lib/programs.ts";
 import { PageMachine } from "../../worker-node/test/lib/page-process.ts";
 import { type Computer, documentedCommand, type Lab, startLab } from "../lib/lab.ts";
 import { backUp, restoreOnEmptyDisk } from "../lib/lab-backup.ts";
 import { testImage } from "../lib/podman.ts";
-import type { Program } from "../lib/process.ts";
+import { type Program, startCommand } from "../lib/process.ts";
 import { type Examples, expectShown, stepOf } from "../lib/shown.ts";
 import { startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
@@ -22,6 +23,15 @@ const CLOSED = "docs/operate/closed-network.md";
 const CONTAINERS = "docs/operate/containers.md";
 const MAINTENANCE = "docs/operate/network-maintenance.md";
 const MONITORING = "docs/operate/monitoring.md";
+
+const OK = program(
+  `(data (i32.const 64) "ok") (func (export "_start") (call $write (i32.const 1) (i32.const 64) (i32.const 2)))`,
+);
+const PREPARED = `import { Conun } from ${JSON.stringify(at("sdk/src/node/index.ts"))};
+await using conun = await Conun.connect();
+const job = await conun.submit(await conun.prepare("ok.wasm", [""], { budget: 10n ** 18n }));
+for await (const result of job.results({ final: false })) console.log((await job.guarantee()).isPrivate && "private", result.text());
+`;
 
 describeWithEngines("a lab that follows its page of the manual", () => {
   const START = documentedCommand("conun network start");
@@ -133,7 +143,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(await said(laptop, `conun job explain ${job} 0`)).to.match(new RegExp(`machine +${machine}`));
     for (const [computer, line, plain, detail] of [
       [desktop, "conun-worker status", /containers +on/, /stake +.* CON/],
-      [desktop, "conun-worker doctor", /account: ready/, /stake: .* CON/],
+      [desktop, "conun-worker doctor", /account: ready/, /contracts: market at 0x/],
     ]) {
       const text = await said(computer, line);
       expect(text).to.match(new RegExp(plain));
@@ -156,6 +166,23 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const again = await lab.server.run(START);
     expect(again.out).to.contain("already running").and.not.contain("/invite/");
     expect(await countBytes(lab.server, "--private")).to.contain(`only you and ${machine} can read it`);
+  });
+
+  it("gives a machine stake and gas, and has it follow the chain, only for the first job of the market", async () => {
+    const status = async () =>
+      JSON.parse((await lab.computer("desktop").run("conun-worker status --output json")).out).status;
+    const before = await status();
+    expect([before.owner, before.account.gas, before.stakesOnDemand]).to.deep.equal([undefined, "0", true]);
+    expect(worker.log).not.to.contain("following the market");
+    writeFileSync(join(laptop.folder, "prepared.mjs"), PREPARED);
+    writeFileSync(join(laptop.folder, "ok.wasm"), OK);
+    const place = { name: "prepared", folder: laptop.folder, env: { ...laptop.env, HOME: laptop.folder } };
+    const script = startCommand(process.execPath, ["--conditions=conun-source", "prepared.mjs"], place);
+    expect(await script.ended, script.log).to.equal(0);
+    // The scheduler does not take a prepared job, and every member can read the market's public ones.
+    expect(script.out).to.equal("private ok\n");
+    expect(worker.log).to.contain("following the market");
+    await until("the stake is reported", async () => (await status()).account.allottedUnits !== "0");
   });
 
   it("trusts its machines until the administrator undoes that, which a repeated start respects", async () => {

@@ -50,6 +50,7 @@ interface ScheduledPlan extends TaskTerms, Pick<PoolPlan, "isDeterministic" | "r
   readonly budget: bigint | undefined;
   /** That of `--check`. */
   readonly share: number | undefined;
+  readonly confidence?: number | undefined;
 }
 
 /** The plan of a job that the lab's scheduler runs. */
@@ -74,8 +75,9 @@ function mostUsage({ tasks, share, resources, budget }: ScheduledPlan): bigint {
   return budget !== undefined && budget < most ? budget : most;
 }
 
-function sampleText({ tasks, share }: ScheduledPlan): string {
+function sampleText({ tasks, share, confidence }: ScheduledPlan): string {
   if (share === 0) return "spot checks are off";
+  if (confidence !== undefined) return `another machine repeats enough tasks for a confidence of ${confidence}`;
   if (share !== undefined) return `another machine repeats at least ${count(Math.ceil(share * tasks), "task")}`;
   if (tasks < SAMPLE.tasks) return `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`;
   return `another machine repeats up to ${count(Math.floor(tasks / SAMPLE.tasks), "task")}`;

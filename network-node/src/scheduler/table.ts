@@ -119,8 +119,8 @@ export class TaskTable {
 
   addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
     const { user, name, title, budget = null, isPrivate = false, isMixed = false, checks = null } = job;
-    const { isUnchecked: isOff = false, comparison = {}, isBundled = false } = job;
-    const checkState = JSON.stringify({ isOff, comparison, disputes: [], faulty: [] } satisfies CheckState);
+    const { isUnchecked: isOff = false, confidence, comparison = {}, isBundled = false } = job;
+    const checkState = JSON.stringify({ isOff, confidence, comparison, disputes: [], faulty: [] } satisfies CheckState);
     const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, check_state,
       is_bundled, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
     const settings = [title, budget, Number(isPrivate), Number(isMixed), checks, checkState, Number(isBundled)];

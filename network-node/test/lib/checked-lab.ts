@@ -28,6 +28,8 @@ export class CheckedLab implements AsyncDisposable {
   readonly starts: number[] = [];
   /** A run does not end while this is true of its task and of its count among that task's runs. */
   holds = (_task: number, _run: number): boolean => false;
+  /** Whether a run reports that it has continued from a checkpoint. */
+  isResumed = (_task: number, _run: number): boolean => false;
   #url = "";
   #machines = 0;
 
@@ -78,6 +80,9 @@ export class CheckedLab implements AsyncDisposable {
     do await sleep(3);
     while (this.holds(task, run));
     const head = { type: "result", kind: "halted", code: 0, steps: 3_000 } as const;
+    // The checkpoint is that of a machine that computes wrongly.
+    if (this.isResumed(task, run))
+      return payloads.encode({ ...head, logBytes: 0, resumed: true }, Buffer.from(`${wrong(task)}`), signal);
     return payloads.encode(head, Buffer.from(`${compute(task)}`), signal);
   }
 }

@@ -3,7 +3,7 @@
 export { fitProgram } from "../node/files/stage.ts";
 export { type Checking, type CheckTally, NO_CHECKS } from "../node/scheduler/check-options.ts";
 export { SAMPLE } from "../node/scheduler/check-sample.ts";
-export { honours, isSchedulable, needsOwnChecks, schedulerOf } from "../node/scheduler/eligibility.ts";
+export { honours, isSchedulable, schedulerOf } from "../scheduler/eligibility.ts";
 export { requireFittingMachine } from "../node/scheduler/fitting-machine.ts";
 export { JobCodec, type ScheduledResult } from "../node/scheduler/job-codec.ts";
 export { JobHandle } from "../node/scheduler/job-handle.ts";

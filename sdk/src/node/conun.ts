@@ -153,7 +153,9 @@ export class Conun extends BrowserConun {
     inputs: NodeInputs,
     options: WithContainer<MapOptions> = {},
   ): Promise<PreparedJob> {
-    return super.prepare(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
+    // An image is encrypted as it is built.
+    const own = await this.withPrivacy(withoutContainerOptions(options));
+    return super.prepare(...(await this.#staged(program, inputs, { ...options, ...own })), own);
   }
 
   /**
@@ -169,7 +171,7 @@ export class Conun extends BrowserConun {
     if (scheduler === undefined) return super.map(staged, tasks, own);
     const work = { program: await this.load(staged, own.signal), options: own };
     const market = {
-      post: (rest: TaskInputs) => super.map(work.program, rest, own),
+      post: (rest: TaskInputs) => super.map(work.program, rest, { ...own, private: own.private ?? false }),
       find: (key: string) => this.findOnMarket(key, own),
     };
     return asOperation(own, () => scheduler.map(work, tasks, market));
@@ -198,6 +200,11 @@ export class Conun extends BrowserConun {
   async pipelineScheduler(): Promise<PipelineScheduler | undefined> {
     const scheduler = await this.#scheduler();
     return scheduler && new (await import("./scheduler/scheduled-pipeline.ts")).ScheduledPipelines(this, scheduler);
+  }
+
+  /** @internal */
+  protected override async withPrivacy(options: MapOptions): Promise<MapOptions> {
+    return this.#isMarketOnly ? options : super.withPrivacy(options);
   }
 
   /** Undefined where there can be none. */

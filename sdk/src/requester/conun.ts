@@ -15,6 +15,7 @@ import type { GameQuery } from "../dispute/evidence/game-record.ts";
 import { type DisputesFilter, type ListedDispute, listDisputes } from "../dispute/list.ts";
 import type { DisputePlayer } from "../dispute/player/player.ts";
 import { storageSource } from "../dispute/source.ts";
+import { withDefaultPrivacy } from "../extensions/client.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
 import { asOperation } from "../outages/operation.ts";
@@ -134,8 +135,9 @@ export class Conun {
    * Stores and plans a job without posting it: a dry run, or to be looked at before {@link submit}.
    * Long tasks get checkpoints only if `checkpoints` is given, such as `{}`; `submit` and `resume` then need `runBudget` too.
    */
-  async prepare(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<PreparedJob> {
-    checkPrivateOption(options);
+  async prepare(program: Program, inputs: TaskInputs, given: MapOptions = {}): Promise<PreparedJob> {
+    checkPrivateOption(given);
+    const options = await this.withPrivacy(given);
     const { checkpoints = false } = options;
     const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
@@ -189,8 +191,9 @@ export class Conun {
    * @throws ConunError `PROGRAM_REFUSED`, `TASK_TOO_LONG`, `BUDGET_TOO_SMALL`, `BALANCE_TOO_LOW` or with `prepaid` `PREPAID_TOO_LOW`,
    * `KEY_REUSED`, `SECRET_FOUND`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
    */
-  async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
-    checkPrivateOption(options);
+  async map(program: Program, inputs: TaskInputs, given: MapOptions = {}): Promise<Job> {
+    checkPrivateOption(given);
+    const options = await this.withPrivacy(given);
     if (options.repost === false || options.limits?.steps !== undefined) return this.#map(program, inputs, options);
     return this.withReposts(await this.#map(program, inputs, options), options);
   }
@@ -214,6 +217,11 @@ export class Conun {
   async prepareRepost(job: Job, tasks: readonly number[], options: MapOptions = {}): Promise<PreparedRepost> {
     checkPrivateOption(options);
     return (await onDemand()).prepareRepost(this, job, tasks, options);
+  }
+
+  /** @internal A trusted lab's jobs are not public by default, also on its market. */
+  protected withPrivacy(options: MapOptions): Promise<MapOptions> {
+    return asOperation(options, () => withDefaultPrivacy(this.client, options));
   }
 
   #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {

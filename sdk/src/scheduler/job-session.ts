@@ -91,9 +91,9 @@ export class JobSession {
     const options = this.#options;
     const common = { job: options.name, fetched: this.#fetched };
     if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
-    const { title = "", budget, isPrivate, isMixed, isBundled, checks, isUnchecked, comparison, description } = options;
-    const settings = { title, budget, isPrivate, isMixed, isBundled, checks, isUnchecked, comparison };
-    return [{ type: "open", ...settings, accepted: this.#accepted, ...common }, description];
+    const { title = "", budget, isPrivate, isMixed, isBundled, checks, isUnchecked, confidence, comparison } = options;
+    const settings = { title, budget, isPrivate, isMixed, isBundled, checks, isUnchecked, confidence, comparison };
+    return [{ type: "open", ...settings, accepted: this.#accepted, ...common }, options.description];
   }
 
   connect(send: Send<ClientMessage>): void {

@@ -64,6 +64,8 @@ const HEADS = {
     steps: count,
     /** Set for WebAssembly: how many bytes at the end are of its log. A container's output has its own trailer. */
     logBytes: size.optional(),
+    /** Set for WebAssembly that has continued from a checkpoint in storage. */
+    resumed: z.literal(true).optional(),
     warnings: z.record(z.string(), z.string()).optional(),
   }),
 };

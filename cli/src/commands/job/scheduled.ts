@@ -36,10 +36,11 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
   const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
   const { allowSecret, append, saveFiles, timeout } = options;
-  // With `--check`, no result comes before the job's end, so neither further tasks nor bundles could wait for one.
-  const appends = (append !== undefined && !options.check && timeout === undefined) || undefined;
+  // With requested checks, no result comes before the job's end, so neither further tasks nor bundles could wait for one.
+  const awaitsChecks = Boolean(options.check || options.confidence);
+  const appends = (append !== undefined && !awaitsChecks && timeout === undefined) || undefined;
   const sharesProcess = options.ownProcess === true && !program.traits.isDeterministic;
-  const calls = sharesProcess && !options.check ? await callsToBundle(inputs, program.name, options) : undefined;
+  const calls = sharesProcess && !awaitsChecks ? await callsToBundle(inputs, program.name, options) : undefined;
   const announced = Promise.withResolvers<void>();
   const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
   const chosen = { name: defaultJobName(program, {}), ...scheduledOptions({ options }), measured, allowSecret };

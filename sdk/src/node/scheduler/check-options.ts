@@ -23,13 +23,14 @@ export const NO_CHECKS: CheckTally = { checked: 0, corrected: 0, micros: 0, susp
 export interface Checking extends Comparison, Pick<CheckOptions, "confidence" | "onVerdict" | "post" | "share"> {
   /** With a share or a confidence: whether no result is handed out before the checks have ended. */
   readonly wait?: boolean | undefined;
+  /**
+   * For a reader that uses each result at once, and cannot take it back: the tasks whose results wait for a check of their
+   * own. The reading fails if a machine turns out faulty whose other results were handed out.
+   */
+  readonly mustConfirm?: ((number: number) => boolean) | undefined;
   /** Is called when the reading has ended, in whatever way. */
   readonly onTally?: ((tally: CheckTally) => void) | undefined;
 }
-
-/** Whether a reader wants more than the checks that a trusted lab has by default. */
-export const asksForChecks = (check: Pick<CheckOptions, "share" | "confidence"> | false = false): boolean =>
-  check !== false && Boolean(check.share || check.confidence);
 
 /** @throws ConunError `ARGUMENT_INVALID` */
 export function requireChecking(check: Checking): void {

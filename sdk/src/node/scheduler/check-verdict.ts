@@ -13,6 +13,8 @@ interface Findings extends Pick<CheckTally, "checked" | "corrected"> {
 }
 
 export const UNREPRODUCIBLE = "The program's results change from run to run, so they cannot be checked.";
+export const NO_REPETITION =
+  "No other machine could repeat the work, or the budget, the quota or the inputs were gone.";
 
 /** A lab's machines have no addresses, so only the message names them. */
 export function verdictOf(findings: Findings): PoolVerdict {
@@ -24,13 +26,20 @@ function outcomeOf(findings: Findings): [outcome: PoolVerdict["outcome"], messag
   const { checked, corrected, missed, faulty, failures } = findings;
   if (failures.length > 0) return ["disputed", String(Object(failures[0]).message)];
   if (findings.isUnreproducible) return ["unreproducible", UNREPRODUCIBLE];
-  if (missed > 0) {
-    const causes = "No other machine could repeat their tasks, or the budget, the quota or their inputs were gone.";
-    return ["incomplete", `${missed} of the requested checks were not made. ${causes}`];
-  }
+  if (missed > 0) return ["incomplete", `${missed} of the requested checks were not made. ${NO_REPETITION}`];
   if (corrected > 0) return ["corrected", `Other machines have redone the tasks of ${faulty.join(" and ")}.`];
   return checked > 0 ? ["passed", "All checks agree."] : ["unchecked", "No result was checked."];
 }
+
+export const usedUnchecked = (machine: string, tasks: readonly number[]): Error =>
+  failure(
+    "RESULTS_UNVERIFIED",
+    `Machine ${machine} gave a wrong result, and the outputs of ${tasks.length} of its earlier tasks were used without a check.`,
+    {
+      hint: "Tell the lab's administrator. Delete the outputs of this run, and repeat it when that machine is repaired or drained.",
+      details: { suspects: [machine], tasks },
+    },
+  );
 
 export const unverified = (message: string, suspects: readonly string[]): Error =>
   failure("RESULTS_UNVERIFIED", message, {

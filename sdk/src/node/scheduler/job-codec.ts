@@ -121,16 +121,14 @@ export class JobCodec {
     try {
       const { head, bytes, task = index } = await (await this.#open()).decode("result", encoded, signal);
       if (task !== index) throw failure("JOB_PRIVATE", `The server has sent another task's result for task ${number}.`);
-      const { logBytes, warnings } = head;
+      const { logBytes, resumed, warnings } = head;
       if (logBytes === undefined) {
         const source = { storage: this.storage, providers: [storageUrlOf(validator)] };
         return { result: withDetails(resultWith(head, bytes), TRAITS, source), warnings };
       }
       const end = bytes.length - logBytes;
-      return {
-        result: { ...resultWith(head, bytes.subarray(0, end)), ...(logBytes > 0 && { log: bytes.subarray(end) }) },
-        isDeterministic: true,
-      };
+      const details = { ...(logBytes > 0 && { log: bytes.subarray(end) }), ...(resumed && { resumed }) };
+      return { result: { ...resultWith(head, bytes.subarray(0, end)), ...details }, isDeterministic: true };
     } catch (error) {
       if (!isLost(error)) throw error;
       return { result: undelivered(resultWith({ kind: "trapped", code: 0, steps: 0 }, NOTHING)) };

@@ -300,6 +300,8 @@ export class JobHandle extends OffMarketJob {
     const check = withComparison({ ...asked, wait, onTally }, this.#work?.options);
     const reading = { ...this.#access, signal, onWarning, check, feed: this.#work?.feed };
     try {
+      // The connection that has submitted the job makes this check itself.
+      if (!this.#work?.feed?.isUnread) await this.#work?.options.measured?.checkLongTask?.(signal);
       for await (const arrived of readResults(this.attempts, reading)) {
         const result = taskResultOf(arrived);
         yield options.stream === true || options.outputs === false ? result : await loadOutput(result, signal);

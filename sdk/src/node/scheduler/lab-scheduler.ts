@@ -12,9 +12,9 @@ import type { ScheduledStart, StreamListeners } from "../../requester/streams/ty
 import { defaultJobName } from "../../requester/submit/job-name.ts";
 import { requireImagePrivacy } from "../../requester/submit/privacy.ts";
 import { requireComparison } from "../../requester/verify/comparison.ts";
+import { isSchedulable, schedulerOf } from "../../scheduler/eligibility.ts";
 import { findScheduledJob } from "../../scheduler/job-list.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
-import { isSchedulable, schedulerOf } from "./eligibility.ts";
 import { requireFittingMachine } from "./fitting-machine.ts";
 import { JobHandle, type SchedulerAccess } from "./job-handle.ts";
 import { findKeyedJob, keyedJobFor, keyReused } from "./keyed-job.ts";
@@ -25,13 +25,9 @@ import { spool } from "./spooled-inputs.ts";
 import { peek, submitJob } from "./submit-job.ts";
 import type { Work } from "./task-terms.ts";
 
-/** Options that concern only this process, and so do not decide where a job runs. */
-const LOCAL = /^(allowSecret|signal|on(?!NoQuorum)[A-Z].*)$/;
-
 function mayBeScheduled({ program, options }: Work): boolean {
   checkPrivateOption(options);
-  const ofJob = Object.fromEntries(Object.entries(options).filter(([name]) => !LOCAL.test(name)));
-  return isSchedulable(program.traits, ofJob);
+  return isSchedulable(program.traits, options);
 }
 
 /** The same work with its seed and its name. @throws ConunError `ARGUMENT_INVALID` */

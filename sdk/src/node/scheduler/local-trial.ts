@@ -4,7 +4,7 @@ import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement } from "../../requester/local/measure.ts";
 import { runtimeOf } from "../../requester/local/runtime.ts";
 import type { MapOptions } from "../../requester/options.ts";
-import { withDateCheck } from "../../requester/plan/date-check.ts";
+import { checkCutTask, withDateCheck } from "../../requester/plan/date-check.ts";
 import { LOOKED_AT, lookAt } from "../../requester/plan/estimate.ts";
 import { peekInputs, type TaskInputs } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
@@ -13,6 +13,8 @@ import type { LoadedProgram } from "../../requester/plan/program.ts";
 
 /** If a task takes longer, the job's tasks save checkpoints from their start. */
 const TRIAL_STEPS = 5n * ORDINARY_STEPS;
+/** The date check of such a task runs beside the job, for at most this long. */
+const DATE_CHECK_STEPS = 300n * ORDINARY_STEPS;
 
 /**
  * @param inputs They are read to their end.
@@ -33,8 +35,19 @@ export async function runTrial(
   try {
     await checked.first(first);
     await lookAt(all, LOOKED_AT, options.signal);
-    const measured = (await measuring.unfinished(sizes(), 0))?.soFar ?? (await checked.largest(sizes()));
-    return measured && { seed, ...measured };
+    const unfinished = await measuring.unfinished(sizes(), 0);
+    if (unfinished === undefined) {
+      const measured = await checked.largest(sizes());
+      return measured && { seed, ...measured };
+    }
+    const cut = { runtime, task: unfinished.tasks[0], steps: DATE_CHECK_STEPS };
+    let hasPassed = false;
+    const checkLongTask = async (signal: AbortSignal): Promise<void> => {
+      if (!hasPassed) await checkCutTask(measuring, program, { ...options, signal }, cut);
+      signal.throwIfAborted();
+      hasPassed = true;
+    };
+    return { seed, ...unfinished.soFar, checkLongTask };
   } finally {
     checked.stop();
   }

@@ -5,7 +5,6 @@ import type { StoredFile } from "../../files/stored-file.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { searchedInputs } from "../../requester/plan/input-secrets.ts";
 import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.ts";
-import type { LoadedProgram } from "../../requester/plan/program.ts";
 import type { StreamResult } from "../../requester/streams/types.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
 import { ENCLOSED, keptUntil, storageUrlOf } from "../../scheduler/payloads.ts";
@@ -48,6 +47,7 @@ export class MixedJob implements AsyncDisposable {
   readonly #storage: Storage;
   readonly #cancelled = new AbortController();
   readonly #waiting = new Map<number, PromiseWithResolvers<StreamResult>>();
+  readonly #checked = new Set<number>();
   #job: ScheduledJob | undefined;
   #isPrivate: boolean | undefined;
 
@@ -60,8 +60,10 @@ export class MixedJob implements AsyncDisposable {
    * Stores a task's image and files, and adds it. A failure affects no other task.
    *
    * @param given Has one task.
+   * @param isChecked Whether its result waits until another machine has confirmed it. The first task's options say how
+   *   the runs of all tasks are compared.
    */
-  async add(work: Work, given: TaskInputs): Promise<AddedTask> {
+  async add(work: Work, given: TaskInputs, isChecked: boolean): Promise<AddedTask> {
     const { program, options } = work;
     const { signal } = options;
     const { inputs, files } = await collectFiles(program, searchedInputs(given, options), options.private || undefined);
@@ -78,7 +80,7 @@ export class MixedJob implements AsyncDisposable {
     if (this.#isPrivate !== (options.private === true)) {
       throw failure("ARGUMENT_INVALID", "The tasks of one workflow must be all private, or all public.");
     }
-    this.#job ??= this.#start(program);
+    this.#job ??= this.#start(work);
     const job = this.#job;
     const hold = { jobId: job.id, until: keptUntil() };
     await holdFiles(this.#parts.client, this.#storage, hold, [...(uploaded?.values() ?? [])], signal);
@@ -86,6 +88,7 @@ export class MixedJob implements AsyncDisposable {
     const ending = Promise.withResolvers<StreamResult>();
     const number = job.addOwn({ ...work, input, enclosed, uploaded, onRefused: ending.reject });
     this.#waiting.set(number, ending);
+    if (isChecked) this.#checked.add(number);
     const forget = (): boolean => this.#waiting.delete(number);
     ending.promise.then(forget, forget);
     // Logs have the scheduler's index. A task without one has been refused, and its result rejects.
@@ -101,12 +104,14 @@ export class MixedJob implements AsyncDisposable {
     await this.#job?.done.catch(() => undefined);
   }
 
-  #start(program: LoadedProgram): ScheduledJob {
+  #start({ program, options: { compareIgnore, tolerance } }: Work): ScheduledJob {
     const { client, validator, name, onWarning, onFailure } = this.#parts;
     const { signal } = this.#cancelled;
     const onResult = async (result: StreamResult): Promise<void> => this.#waiting.get(result.index)?.resolve(result);
-    const options = { name, private: this.#isPrivate, onWarning, signal };
-    const job = new ScheduledJob({ client, validator, program, options, isChecked: false, isMixed: true, onResult });
+    const options = { name, private: this.#isPrivate, compareIgnore, tolerance, onWarning, signal };
+    const check = { mustConfirm: (number: number): boolean => this.#checked.has(number) };
+    const settings = { options, check, isChecked: false, isMixed: true };
+    const job = new ScheduledJob({ client, validator, program, onResult, ...settings });
     job.done.catch((error: unknown) => {
       if (!signal.aborted) onFailure(error);
       for (const { reject } of this.#waiting.values()) reject(error);

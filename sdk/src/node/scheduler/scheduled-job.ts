@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../../requester/options.ts";
@@ -99,11 +100,14 @@ export class ScheduledJob {
     this.id = id;
     this.#parts = parts;
     this.#codec = new JobCodec(job);
+    const dateCheck = options.measured
+      ?.checkLongTask?.(signal)
+      .catch((error: unknown) => (hasCode(error, "PROGRAM_REFUSED") ? cancel(error) : this.#leave(error)));
     this.#receiver = new ResultReceiver({
       ...parts,
       ...job,
       codec: this.#codec,
-      check: Promise.resolve(check).then((given) => withComparison(given, options)),
+      check: Promise.all([check, dateCheck]).then(([given]) => withComparison(given, options)),
       count: () => this.#count,
       abort: (reason) => this.#leave(reason),
       onUnverified: cancel,
@@ -225,6 +229,7 @@ export class ScheduledJob {
       isPrivate: options.private,
       budget: budgetOf(options),
       isUnchecked: !isChecked,
+      confidence: options.confidence,
       comparison: storedComparison(options, options.private === true),
       onChecks: (notice) => this.#receiver.noteChecks(notice),
       onAccepted: (isSealed) => this.#noteAccepted(isSealed),

@@ -7,7 +7,6 @@ import { jobsOf, type PlacedStep, rivalsOf, settingsOf } from "../../requester/p
 import { inStep } from "../../requester/pipeline/validate.ts";
 import type { TaskInputs } from "../../requester/plan/inputs.ts";
 import type { RunConnection } from "../../requester/run/types.ts";
-import { needsOwnChecks } from "./eligibility.ts";
 import { requireFittingMachine } from "./fitting-machine.ts";
 import type { LabScheduler } from "./lab-scheduler.ts";
 import { handleOf, ScheduledStep, spentOn } from "./scheduled-step.ts";
@@ -46,8 +45,7 @@ export class ScheduledPipelines implements PipelineScheduler {
     inputs: () => TaskInputs,
     options: PipelineOptions,
   ): Promise<PipelineStage[] | undefined> {
-    if (isOnMarket(placed) || placed.some(({ program }) => needsOwnChecks(program.traits, options.check)))
-      return undefined;
+    if (isOnMarket(placed)) return undefined;
     const works = placed.map((one) => workOf(one, options));
     const access = await this.#scheduler.accessFor(works, options.signal);
     if (access === undefined) return undefined;

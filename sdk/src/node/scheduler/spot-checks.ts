@@ -5,9 +5,9 @@ import { warn } from "../../requester/request/accept.ts";
 import { disputeId } from "../../scheduler/check-state.ts";
 import type { CheckNotice, Dispute } from "../../scheduler/messages.ts";
 import type { FinishedTask, Repetition, Run } from "./check-job.ts";
-import { asksForChecks, type Checking, type CheckTally } from "./check-options.ts";
+import type { Checking, CheckTally } from "./check-options.ts";
 import { defaultSample, NO_SAMPLE, requestedSample, type Sample } from "./check-sample.ts";
-import { UNREPRODUCIBLE, unverified, verdictOf } from "./check-verdict.ts";
+import { NO_REPETITION, UNREPRODUCIBLE, unverified, usedUnchecked, verdictOf } from "./check-verdict.ts";
 import type { ScheduledResult } from "./job-codec.ts";
 import { isComparable, Referee, type RefereeParts } from "./referee.ts";
 
@@ -20,16 +20,25 @@ export interface SpotChecksParts extends RefereeParts {
   readonly onFailure: (error: unknown) => void;
 }
 
+/** Stands for the machines whose checkpoints a result may rest on, which are not known. */
+const ANY_MACHINE = "";
+
+/** The machine whose faults a result shares. A corrected one was computed after the faulty machine had left the job. */
+const sourceOf = ({ check, machine, resumed }: ScheduledResult): string =>
+  resumed && check !== "corrected" ? ANY_MACHINE : machine;
+
 export class SpotChecks implements AsyncDisposable {
   readonly #parts: SpotChecksParts;
   readonly #options: Checking;
   readonly #referee: Referee;
   readonly #counts = { checked: 0, corrected: 0, missed: 0 };
-  /** Both are by machine. */
+  /** Both are by {@link sourceOf}. */
   readonly #handedOut = new Map<string, FinishedTask[]>();
   readonly #withheld = new Map<string, Run[]>();
   /** The machines that have passed a check. */
   readonly #passed = new Set<string>();
+  /** The tasks whose own checks have passed, if the reader has named tasks to confirm. */
+  readonly #confirmed = new Set<number>();
   readonly #faulty = new Set<string>();
   /** The open disputes, with the attempts to decide them. */
   readonly #disputes = new Map<Dispute, Promise<void>>();
@@ -46,7 +55,9 @@ export class SpotChecks implements AsyncDisposable {
   #isOver = false;
 
   /** @throws ConunError `ARGUMENT_INVALID` if this reader cannot have the checks that it asks for. */
-  constructor(parts: SpotChecksParts, options: Checking, notice: CheckNotice) {
+  constructor(parts: SpotChecksParts, given: Checking, notice: CheckNotice) {
+    const ofJob = notice.isOwn && given.share !== 0 ? notice.confidence : undefined;
+    const options = { ...given, confidence: given.confidence ?? ofJob };
     this.#parts = parts;
     this.#options = options;
     this.#referee = new Referee(parts, options, notice);
@@ -76,9 +87,13 @@ export class SpotChecks implements AsyncDisposable {
 
   /** Hands a result out, unless it must wait. It may check it afterwards. */
   async receive(run: Run, result: ScheduledResult): Promise<void> {
+    const isCheckable = (): boolean => !this.#faulty.has(result.machine) && isComparable(result);
+    if (this.#options.mustConfirm?.(run.number) && result.check !== "corrected" && isCheckable()) {
+      this.#track(this.#confirm(run).then(() => this.#place(run, result)));
+      return;
+    }
     await this.#place(run, result);
-    if (this.#faulty.has(result.machine) || !isComparable(result)) return;
-    if (this.#sample.draws(run)) this.#check(run);
+    if (isCheckable() && this.#sample.draws(run)) this.#check(run);
   }
 
   /** Call it after the last result. @throws ConunError `RESULTS_UNVERIFIED` if a result stays in doubt. */
@@ -104,11 +119,15 @@ export class SpotChecks implements AsyncDisposable {
   }
 
   get #isRequested(): boolean {
-    return asksForChecks(this.#options);
+    return Boolean(this.#options.share || this.#options.confidence);
   }
 
-  #isDisputed(machine: string): boolean {
-    return [...this.#disputes.keys()].some(({ machines }) => machines.includes(machine));
+  #isDisputed(source: string): boolean {
+    return [...this.#disputes.keys()].some(({ machines }) => source === ANY_MACHINE || machines.includes(source));
+  }
+
+  #isFaulty(source: string): boolean {
+    return source === ANY_MACHINE ? this.#faulty.size > 0 : this.#faulty.has(source);
   }
 
   /** @returns Resolves when the work has ended, in whatever way. */
@@ -129,16 +148,16 @@ export class SpotChecks implements AsyncDisposable {
   /** Hands a result out, withholds it, or has its task redone. */
   async #place(run: Run, result: ScheduledResult): Promise<void> {
     const { number, received } = run;
-    const { machine } = received;
-    if (!this.#faulty.has(machine)) {
-      if (this.#holdsAll || this.#isDisputed(machine)) return void listOf(this.#withheld, machine).push(run);
-      const isSampled = this.#isRequested && this.#passed.has(machine) && result.check === "unchecked";
+    const source = sourceOf(result);
+    if (!this.#isFaulty(source)) {
+      if (this.#holdsAll || this.#isDisputed(source)) return void listOf(this.#withheld, source).push(run);
+      const isSampled = this.#isRequested && this.#passed.has(source) && result.check === "unchecked";
       this.#parts.signal.throwIfAborted();
       await this.#parts.onResult(isSampled ? { ...result, check: "sampled" } : result);
     }
     // The machine may have been found faulty during the delivery.
-    if (this.#faulty.has(machine)) this.#track(this.#redo(run));
-    else listOf(this.#handedOut, machine).push({ number, received });
+    if (this.#isFaulty(source)) this.#track(this.#redo(run));
+    else if (!this.#confirmed.delete(number)) listOf(this.#handedOut, source).push({ number, received });
   }
 
   /** Hands out the withheld results that need wait no longer. */
@@ -163,10 +182,17 @@ export class SpotChecks implements AsyncDisposable {
     else checking.catch(this.#parts.onFailure);
   }
 
+  /** Resolves when the result has passed its check, cannot be checked, or is part of a dispute. */
+  async #confirm(first: Run): Promise<void> {
+    const second = await this.#referee.opinion(first, [first.received.machine]);
+    if (second !== undefined) await this.#compare(first, second);
+    else if (!this.#isOver) warn(this.#parts.options, `Task ${first.number} was not checked. ${NO_REPETITION}`);
+  }
+
   async #compare(first: Run, second: Repetition): Promise<void> {
     const machines: Dispute["machines"] = [first.received.machine, second.received.machine];
     const difference = await this.#referee.differenceOf(first, second);
-    if (difference === undefined) return this.#pass(machines[0]);
+    if (difference === undefined) return this.#pass(first);
     // One dispute between two machines is enough at a time.
     for (const [dispute, deciding] of this.#disputes) {
       if (!machines.every((machine) => dispute.machines.includes(machine))) continue;
@@ -182,9 +208,10 @@ export class SpotChecks implements AsyncDisposable {
     });
   }
 
-  #pass(machine: string): void {
+  #pass({ number, received }: Run): void {
     this.#counts.checked++;
-    this.#passed.add(machine);
+    this.#passed.add(received.machine);
+    if (this.#options.mustConfirm !== undefined) this.#confirmed.add(number);
   }
 
   #open(dispute: Dispute, decide: () => Promise<void>): void {
@@ -220,7 +247,7 @@ export class SpotChecks implements AsyncDisposable {
       warn(this.#parts.options, `Machine ${faulty} gave a wrong result, so others redo its tasks. ${difference}`);
     }
     if (ruling === "both") this.#stopSampling(difference);
-    else if (faulty !== machines[0]) this.#pass(machines[0]);
+    else if (faulty !== machines[0]) this.#pass(runs[0]);
     await this.#close(dispute, faulty);
   }
 
@@ -233,7 +260,8 @@ export class SpotChecks implements AsyncDisposable {
 
   #stopSampling(difference: string): void {
     if (!this.#isUnreproducible) warn(this.#parts.options, `${UNREPRODUCIBLE} ${difference}`);
-    this.#isUnreproducible = true;
+    // The steps of a workflow have different programs.
+    this.#isUnreproducible = this.#options.mustConfirm === undefined;
     this.#sample = NO_SAMPLE;
   }
 
@@ -241,9 +269,12 @@ export class SpotChecks implements AsyncDisposable {
     if (this.#faulty.has(machine)) return;
     this.#faulty.add(machine);
     for (const dispute of this.#disputes.keys()) if (dispute.machines.includes(machine)) this.#disputes.delete(dispute);
-    for (const tasks of [this.#handedOut, this.#withheld]) {
-      for (const task of tasks.get(machine)?.splice(0) ?? []) this.#track(this.#redo(task));
-    }
+    const take = (tasks: Map<string, FinishedTask[]>): FinishedTask[] =>
+      [machine, ANY_MACHINE].flatMap((source) => tasks.get(source)?.splice(0) ?? []);
+    const handedOut = take(this.#handedOut);
+    const used = this.#options.mustConfirm === undefined ? [] : handedOut.map(({ number }) => number);
+    if (used.length > 0) this.#track(Promise.reject(usedUnchecked(machine, used)));
+    else for (const task of [...handedOut, ...take(this.#withheld)]) this.#track(this.#redo(task));
     this.#release();
   }
 
@@ -251,8 +282,11 @@ export class SpotChecks implements AsyncDisposable {
     this.#redoing.add(task.number);
     const run = await this.#referee.redo(task);
     if (run === undefined) {
-      const { machine } = task.received;
-      throw unverified(`Machine ${machine} gave a wrong result, and not all of its tasks were redone.`, [machine]);
+      const faulty = [...this.#faulty];
+      throw unverified(
+        `Machine ${faulty.join(" and ")} gave a wrong result, and not all of its tasks were redone.`,
+        faulty,
+      );
     }
     await this.receive(run, await this.#referee.decode(run));
     // If that machine has just been found faulty too, the task is being redone again.

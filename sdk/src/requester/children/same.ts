@@ -63,7 +63,7 @@ export function sameSettings(spec: JobSpec, options: MapOptions = {}, storesFile
     },
     price: { ...price, stepsPerSecond },
     ...(pool !== undefined && { pool }),
-    ...(isPrivate(spec) && { private: true }),
+    private: isPrivate(spec) || options.private === true,
     ...(keepsVotes && { resolver: "votes", replicas }),
   };
 }

@@ -27,6 +27,8 @@ export interface Measurement {
   readonly seed?: JobSeed | undefined;
   /** The tasks that still run, if the job is to be posted before they end. `cut` is true then. */
   readonly trial?: Trial;
+  /** @internal For a lab's scheduler: the date check of a task that has outlasted the trial. No result counts before it resolves. */
+  readonly checkLongTask?: ((signal: AbortSignal) => Promise<void>) | undefined;
   /** How tasks are cut, if one outlasted the trial and the job runs with checkpoints. `cut` is true then. */
   readonly segments?: Segments;
 }

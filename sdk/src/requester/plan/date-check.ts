@@ -37,10 +37,26 @@ export function withDateCheck(
   runtime: TaskRuntime,
   now: number = Date.now(),
 ): Measurer {
-  // The Python client compares its tasks with native calls, which know the real date.
-  const isExempt = options.trial === false || loaded.name === PYTHON_CLIENT.script || isClockless(loaded.bytes);
-  const program = isExempt || loaded.pinned === undefined ? undefined : withMovableClock(loaded.pinned);
+  const program = programToCheck(loaded, options);
   return program === undefined ? measurer : new DateCheck(measurer, program, options, runtime, erasAt(now));
+}
+
+/** The same check for a task that the measurer has cut off. It passes if the task does not end within these steps either. */
+export async function checkCutTask(
+  measurer: Measurer,
+  loaded: LoadedProgram,
+  options: EstimateOptions,
+  { runtime, task, steps }: { readonly runtime: TaskRuntime; readonly task: SizedTask; readonly steps: bigint },
+): Promise<void> {
+  const program = programToCheck(loaded, options);
+  if (program !== undefined)
+    await new DateCheck(measurer, program, options, runtime, erasAt(Date.now())).cut(task, steps);
+}
+
+function programToCheck({ bytes, name, pinned }: LoadedProgram, { trial }: EstimateOptions): PinnedProgram | undefined {
+  // The Python client compares its tasks with native calls, which know the real date.
+  const isExempt = trial === false || name === PYTHON_CLIENT.script || isClockless(bytes);
+  return isExempt || pinned === undefined ? undefined : withMovableClock(pinned);
 }
 
 const hasSucceeded = (result: Pick<TaskResult, "kind" | "code"> | undefined): boolean =>
@@ -86,6 +102,17 @@ class DateCheck implements Measurer {
       throw error;
     }
     return measured.trial === undefined ? measured : { ...measured, trial: this.#beside(measured.trial, measured) };
+  }
+
+  async cut(task: SizedTask, steps: bigint): Promise<void> {
+    const today = this.#run(task, steps, this.#eras.today);
+    today.catch(() => undefined); // nobody listens unless the task succeeds
+    try {
+      const own = await this.#run(task, steps, this.#eras.own);
+      if (own !== undefined) await this.#checkTried({ ...own, task: task.index }, task, today);
+    } finally {
+      this.stop();
+    }
   }
 
   stop(): void {

@@ -81,6 +81,7 @@ interface Ran {
   readonly warnings?: RunLog["warnings"];
   /** Of a WebAssembly task that has failed. */
   readonly log?: Uint8Array | undefined;
+  readonly resumed?: true | undefined;
 }
 
 const MIB = 2 ** 20;
@@ -269,12 +270,13 @@ export class ScheduledProgram implements Disposable {
     const outcome = outcomes[0] as TaskOutcome;
     const seconds = sandbox ? (segmented?.seconds ?? coreSeconds) : Number(outcome.steps) / CONTAINER_STEPS_PER_SECOND;
     const micros = Math.ceil(1e6 * seconds);
-    return { outcome, micros, warnings: logs.run?.warnings, log: sandbox && (logs.failure ?? NOTHING) };
+    const log = sandbox && (logs.failure ?? NOTHING);
+    return { outcome, micros, warnings: logs.run?.warnings, log, resumed: segmented?.isResumed || undefined };
   }
 
-  async #report(task: ReceivedTask, { outcome, micros, warnings, log }: Ran, state: RunState): Promise<Outcome> {
+  async #report(task: ReceivedTask, { outcome, micros, log, ...notes }: Ran, state: RunState): Promise<Outcome> {
     const { kind, code } = outcome;
-    const head = { type: "result", kind, code, steps: Number(outcome.steps), warnings, logBytes: log?.length } as const;
+    const head = { type: "result", kind, code, steps: Number(outcome.steps), logBytes: log?.length, ...notes } as const;
     const bytes = log?.length ? concat([outcome.output, log]) : outcome.output;
     const output = await this.#lab.payloads.encode(head, bytes, state.signal, task.encryptedFor);
     const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput(outcome);

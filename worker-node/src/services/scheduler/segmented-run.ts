@@ -46,6 +46,8 @@ const exitsWith = ({ kind, code }: Executed, exit: number): boolean => kind === 
 export class SegmentedRun {
   /** The running time of the segments that count for this job, on any machine. Undefined if the plain program has run. */
   seconds: number | undefined;
+  /** Whether it has begun with a checkpoint from storage. */
+  isResumed = false;
   readonly #parts: SegmentedParts;
   #snapshot: Snapshot | undefined;
 
@@ -90,6 +92,7 @@ export class SegmentedRun {
   async #runSegments(resumable: Executable, execution: Timed, file: SnapshotFile): Promise<Executed> {
     const fetched = this.#snapshot;
     if (fetched !== undefined) {
+      this.isResumed = true;
       tell(execution, `the task resumes from the checkpoint that it saved after ${Math.round(fetched.progress)} s`);
     }
     for (let isSaving = true; ;) {

@@ -1,7 +1,8 @@
 /** Decides whether a lab's scheduler runs a command's job. */
 import type { MapOptions } from "@conun/sdk";
-import { readNames } from "@conun/sdk/internal/status";
-import { honours, isSchedulable, needsOwnChecks, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
+import { directoryIfInvited } from "@conun/sdk/internal/pools";
+import { Names } from "@conun/sdk/internal/status";
+import { honours, isSchedulable, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import type { AppendOptions } from "../append.ts";
@@ -28,11 +29,12 @@ export function scheduledOptions({ options, reused }: Pick<Order, "options" | "r
  */
 export async function labFor(context: Context, conun: Conun, order: Order): Promise<Lab | undefined> {
   const { program, options } = order;
-  const { check: share, key } = options;
-  if (context.dryRun || needsOwnChecks(program.traits, { share })) return undefined;
+  const { key } = options;
+  if (context.dryRun) return undefined;
   const chosen = scheduledOptions(order);
   if (!honours(program.traits, chosen)) return undefined;
-  const names = await readNames(conun.client, context.signal);
+  // Without the directory, the job must not go to the market, where every member of a lab could read it.
+  const names = new Names(await directoryIfInvited(conun.client, context.signal));
   const validator = schedulerOf(names.directory, chosen.pool);
   if (validator === undefined) return undefined;
   if (key !== undefined && options.append !== undefined) return undefined;

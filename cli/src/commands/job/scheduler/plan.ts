@@ -11,7 +11,13 @@ import { labFor, type Order, scheduledOptions } from "./choose.ts";
 export function planText(lab: Lab, order: Order, readers: Estimate["readers"] = []): string {
   const { program, inputs, options } = order;
   const terms = termsOf({ program, options: { ...scheduledOptions(order), measured: lab.measured } });
-  const plan = { tasks: inputs.count, budget: options.budget, share: options.check, readers };
+  const plan = {
+    tasks: inputs.count,
+    budget: options.budget,
+    share: options.check,
+    confidence: options.confidence,
+    readers,
+  };
   return scheduledPlan({ ...terms, isDeterministic: program.traits.isDeterministic, ...plan }, lab.names);
 }
 

@@ -53,9 +53,10 @@ export class Submitter implements AsyncDisposable {
       onFailure,
     });
     const job = this.#job;
-    const own = { ...chosen, allowSecret: options.allowSecret, onWarning: warnOnce(context), signal };
+    const { allowSecret, check, compareIgnore, tolerance } = options;
+    const own = { ...chosen, allowSecret, compareIgnore, tolerance, onWarning: warnOnce(context), signal };
     return stager.stage(context, place, { ...options, fit: this.#fit }, ({ program, inputs }) =>
-      job.add({ program, options: own }, inputs.read()),
+      job.add({ program, options: own }, inputs.read(), Boolean(check)),
     );
   }
 
@@ -72,9 +73,6 @@ export class Submitter implements AsyncDisposable {
   };
 }
 
-/** The steps of a workflow get no spot checks. Placeholders can change a program after its eligibility was judged. */
-const isForMarket = ({ check, ...options }: MapArguments["options"] & CommandOptions): boolean =>
-  check !== 0 ||
-  (options.timeout ?? options.key) !== undefined ||
-  options.compare !== undefined ||
-  options.placeholders !== false;
+/** Placeholders can change a program after its eligibility was judged. */
+const isForMarket = (options: MapArguments["options"] & CommandOptions): boolean =>
+  (options.timeout ?? options.key) !== undefined || options.compare !== undefined || options.placeholders !== false;
