@@ -1,12 +1,12 @@
 // This file imports nothing that signs or sends transactions, so that a page that only reads does not download it.
 import { deploymentOf } from "@conun/contracts";
-import { FunctionFragment, type Provider } from "ethers";
+import type { FunctionFragment, Provider } from "ethers";
 import { abortable } from "../abort.ts";
 import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import { useInvitation } from "../http/invitations.ts";
-import { abis, type ContractName } from "../protocol/abi/contracts.ts";
+import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
 import { address } from "../protocol/primitives.ts";
 import { connectRpc } from "../rpc/provider.ts";
@@ -71,11 +71,9 @@ export async function checkedDeployment(
   if (code === "0x") {
     throw failure("DEPLOYMENT_MISMATCH", `There is no contract at the market's address ${market} on chain ${chainId}.`);
   }
-  // What a contract offers stands in its code. Compiling its whole ABI would delay each command.
+  // What a contract offers stands in its code.
   const offers = (name: string): boolean =>
-    code.includes(
-      FunctionFragment.from(abis.market.find((one) => "name" in one && one.name === name)).selector.slice(2),
-    );
+    code.includes((compiled("market", name).codec.getFunction(name) as FunctionFragment).selector.slice(2));
   const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
     const at = deployment[name];
     return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];

@@ -63,7 +63,7 @@ export async function readContract<C extends ContractName, F extends FunctionNam
   options: ReadOptions = {},
 ): Promise<ReadResult<C, F>> {
   const kind = kindOf(contract);
-  const { codec, items } = compiled(kind);
+  const { codec, items } = compiled(kind, name);
   const request = {
     to: contractAddress(client, contract),
     data: encodeCall(kind, name, args),
@@ -90,7 +90,7 @@ export async function readContract<C extends ContractName, F extends FunctionNam
 
 /** Calldata for a function. Throws `ARGUMENT_INVALID` for values that do not fit, or are missing. */
 export function encodeCall(contract: ContractName, name: string, args: object): `0x${string}` {
-  const { codec, items } = compiled(contract);
+  const { codec, items } = compiled(contract, name);
   if (codec.getFunction(name) === null) throw failure("ARGUMENT_INVALID", `${contract} has no function ${name}.`);
   const inputs = items.get(`function ${name}`)?.inputs ?? [];
   const values = Array.isArray(args) ? args : inputs.map((input) => (args as Record<string, unknown>)[input.name]);

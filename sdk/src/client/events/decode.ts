@@ -33,7 +33,7 @@ export function decodeEvent<C extends ContractName>(
 
 /** First topics of events by name. */
 export function topicsOf<C extends ContractName>(contract: C, names: readonly EventName<C>[]): Hex[] {
-  return names.map((name) => compiled(contract).codec.getEvent(name)?.topicHash as Hex);
+  return names.map((name) => compiled(contract, name).codec.getEvent(name)?.topicHash as Hex);
 }
 
 /** Values that a filter may name; nodes refuse long lists. */

@@ -1,8 +1,9 @@
 // A lab's chain has a statement job for each scheduled job. Readers of the other jobs skip the blocks that have only those.
-import { compiled } from "../../protocol/abi/contracts.ts";
-import { type Hex, sameAddress } from "../../protocol/primitives.ts";
+import { abis } from "../../protocol/abi/contracts.ts";
+import { sameAddress } from "../../protocol/primitives.ts";
 import type { Client } from "../client.ts";
 import { originOf } from "../earlier.ts";
+import { topicsOf } from "./decode.ts";
 import type { LogQuery } from "./source.ts";
 
 /** The first and the last of some consecutive blocks. */
@@ -10,10 +11,16 @@ export type BlockSpan = readonly [first: number, last: number];
 
 const skipped = new WeakMap<Client, readonly BlockSpan[]>();
 
+let jobTopics: ReadonlySet<string> | undefined;
+
 /** Whether a first topic is that of a market's event about one job. Its second topic is the job's id. */
 export function isJobEvent(topic: string): boolean {
-  const [first] = compiled("market").items.get(topic as Hex)?.inputs ?? [];
-  return first?.name === "jobId";
+  jobTopics ??= new Set(
+    abis.market.flatMap((item) =>
+      item.type === "event" && item.inputs[0].name === "jobId" ? topicsOf("market", [item.name]) : [],
+    ),
+  );
+  return jobTopics.has(topic);
 }
 
 /**

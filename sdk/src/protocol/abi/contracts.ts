@@ -74,13 +74,18 @@ interface Compiled {
 /** Of which kind a contract is. */
 export const kindOf = <C extends ContractName>(at: ContractAt<C>): C => (typeof at === "string" ? at : at.contract);
 
-const cache = new Map<ContractName, Compiled>();
+const cache = new Map<string, Compiled>();
 
-/** Encoder, decoder and items of a contract; made when it is first asked for. */
-export function compiled(contract: ContractName): Compiled {
-  const made = cache.get(contract);
+/**
+ * Encoder, decoder and items of a contract; made when it is first asked for.
+ *
+ * @param name Limits it to the items of this name. Compiling a whole contract would delay each command.
+ */
+export function compiled(contract: ContractName, name?: string): Compiled {
+  const key = name === undefined ? contract : `${contract}.${name}`;
+  const made = cache.get(key);
   if (made !== undefined) return made;
-  const abi = known.get(contract);
+  const abi = known.get(contract)?.filter((item) => name === undefined || item.name === name);
   if (abi === undefined) throw new TypeError(`Import "@conun/sdk/economy" to use the contract "${contract}".`);
   const codec = new Interface(abi);
   const items = new Map<string, AbiItem>();
@@ -91,6 +96,6 @@ export function compiled(contract: ContractName): Compiled {
     if (item.type === "error") items.set(codec.getError(item.name)?.selector ?? "", item);
   }
   const entry = { codec, items };
-  cache.set(contract, entry);
+  cache.set(key, entry);
   return entry;
 }
