@@ -19,8 +19,9 @@ interface CodeCache {
 const bundle = __filename.replace(/\.cjs$/, ".js");
 /** Stands for V8's version and flags. */
 const tag = cachedDataVersionTag();
-const cacheFile = `${bundle}.${tag}.code`;
 const command = /^([a-z]+ ){0,2}/.exec(`${process.argv.slice(2, 4).join(" ")} `)?.[0] ?? "";
+/** Each group of commands has a cache of its own, because V8 loads all of a cache at the start. */
+const cacheFile = `${bundle}.${tag}.${command.split(" ")[0]}.code`;
 
 function readCache(sourceChecksum: number): CodeCache | undefined {
   try {

@@ -78,6 +78,12 @@ describe("a bundle with a code cache", () => {
     expect(statSync(cacheFile()).ino).not.to.equal(ino);
   });
 
+  it("keeps the code of each group of commands apart", async () => {
+    await build('"first"');
+    for (const words of [["job", "map"], ["job", "list"], ["status"]]) run(...words);
+    expect(globSync(join(folder, "*.code"))).to.have.length(2);
+  });
+
   it("ignores the cache of another source of the same length, and a damaged one", async () => {
     await build('"first"');
     run();

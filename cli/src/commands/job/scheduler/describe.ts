@@ -1,28 +1,16 @@
-/** What `job describe` and `job list` say of a scheduler's job. */
+/** What `job describe` says of a scheduler's job. */
 import { weiOfThreadMicros } from "@conun/sdk/internal";
-import {
-  countScheduledTasks,
-  describeObstacle,
-  type JobSummary,
-  shortLine,
-  someNames,
-} from "@conun/sdk/internal/status";
+import { countScheduledTasks, describeObstacle, shortLine, someNames } from "@conun/sdk/internal/status";
 import type { Context } from "../../../globals.ts";
 import { scheduledDataText } from "../../../lab/plan.ts";
 import { LAB_WORDS } from "../../../lab/words.ts";
 import { pairs, timeText } from "../../../output/output.ts";
 import { readRecord } from "../record/record.ts";
-import { countsText, type Standing } from "../track/standing.ts";
+import { countsText } from "../track/standing.ts";
 import type { FoundJob } from "./find.ts";
+import { standingOfScheduled } from "./list.ts";
 import { SHARED } from "./share.ts";
 import { guaranteeFor } from "./source.ts";
-
-export function standingOfScheduled({ status, machines, isPaused }: JobSummary): Standing {
-  if (isPaused) return "paused";
-  if (status === "finished") return "done";
-  if (status === "cancelled") return "cancelled";
-  return machines.length > 0 ? "running" : "waiting";
-}
 
 export async function describeScheduled({ out }: Context, job: FoundJob): Promise<void> {
   const { id: jobId, title: name, user, createdAt: postedTime, failed, machines, obstacle } = job;

@@ -1,14 +1,20 @@
 /** The rows of `conun job list` for the jobs of a lab's scheduler. */
 import type { Address, JobId } from "@conun/sdk";
 import { type PastJob, weiOfThreadMicros } from "@conun/sdk/internal";
-import { listScheduledJobs, type Names } from "@conun/sdk/internal/status";
+import { type JobSummary, listScheduledJobs, type Names } from "@conun/sdk/internal/status";
 import type { Standing } from "../track/standing.ts";
-import { standingOfScheduled } from "./describe.ts";
 
 interface ScheduledRow extends Pick<PastJob, "id" | "name" | "postedAt" | "tasks" | "spent"> {
   readonly user: string;
   readonly state: Standing;
   readonly failed: number;
+}
+
+export function standingOfScheduled({ status, machines, isPaused }: JobSummary): Standing {
+  if (isPaused) return "paused";
+  if (status === "finished") return "done";
+  if (status === "cancelled") return "cancelled";
+  return machines.length > 0 ? "running" : "waiting";
 }
 
 /** @param requester Undefined for the jobs of all users. */
