@@ -34,6 +34,8 @@ def call(kind):
         case "starts a process": subprocess.Popen(["sleep", "0.5"])
         case "adds an exit handler": atexit.register(int)
         case "returns much": return "a" * 50_000
+        case "silences": os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
+        case "measures": return os.fstat(0).st_size
         case "moves": os.chdir("/")
         case "looks": return os.path.basename(os.getcwd()), os.environ["CONUN_SEED"]
     return random.random()
@@ -83,6 +85,12 @@ class Bundles(Scripts):
             with self.subTest(kind):
                 code, answers = self.run_bundle(self.parcel("plain", kind, "plain"))
                 self.assertEqual((code, len(answers)), (0, 2))
+
+    def test_a_call_finds_neither_the_input_nor_the_redirection_of_an_earlier_one(self):
+        parcel = self.parcel("long" * 100, "measures", "silences", "writes")
+        answers = [answer_of(0, "ok", one, parcel.decoder) for one in self.run_bundle(parcel)[1]]
+        self.assertEqual(answers[1][0], len(parcel.inputs[1]))
+        self.assertIn(["stderr", "text"], answers[3][1])
 
     def test_no_call_begins_late(self):
         self.assertEqual(len(self.run_bundle(self.parcel("plain", "plain"), seconds=0)[1]), 1)

@@ -37,13 +37,17 @@ def system_seed(seed: int) -> int:
 
 def derived_seed(generators: Iterable[Any], system: int) -> int:
     """generators: those that the function has. Seeding one of them, or a global one, makes its part repeat."""
-    parts = [seed_from([getattr(sys.modules.get(module), name, None)]) for module, name in GLOBAL_GENERATORS]
-    return DERIVED | int.from_bytes(b"".join([*parts, seed_from(generators), system.to_bytes(SOURCE_BYTES)]))
+    sources = [[getattr(sys.modules.get(module), name, None)] for module, name in GLOBAL_GENERATORS]
+    # Each request to the system lets another thread take over the interpreter, so all parts share one.
+    fresh = secrets.token_bytes()
+    parts = [seed_from(one, fresh + bytes([source])) for source, one in enumerate([*sources, generators])]
+    return DERIVED | int.from_bytes(b"".join([*parts, system.to_bytes(SOURCE_BYTES)]))
 
 
-def seed_from(generators: Iterable[Any]) -> bytes:
+def seed_from(generators: Iterable[Any], fresh: bytes) -> bytes:
+    """fresh: takes the place of the generators' states if there are none."""
     states = [take_state(one) for one in generators if one is not None]
-    return hashlib.sha256(b"".join(states)).digest()[:SOURCE_BYTES] if states else secrets.token_bytes(SOURCE_BYTES)
+    return hashlib.sha256(b"".join(states or [fresh])).digest()[:SOURCE_BYTES]
 
 
 def task_seed(seed: int, index: int, arguments: bytes) -> bytes:

@@ -38,17 +38,18 @@ def run(run_call: Callable[[IO[str]], None], output: IO[bytes]) -> None:
     folder, deadline, exit_handlers = os.getcwd(), time.monotonic() + MAX_SECONDS, atexit._ncallbacks()
     answers: list[bytes] = []
     size, code = 0, None
-    for seed, stdin in zip(seeds_and_inputs[::2], seeds_and_inputs[1::2], strict=True):
-        os.chdir(folder)
-        os.environ["CONUN_SEED"] = seed.decode()
-        replace_stdin(stdin)
-        answer, code = answer_of(run_call)
-        answers.append(answer)
-        size += len(answer)
-        is_full = size >= MAX_ANSWER_BYTES or time.monotonic() >= deadline
-        has_messages = not answer.endswith(NO_MESSAGES)
-        if code or is_full or has_messages or atexit._ncallbacks() != exit_handlers or has_left_anything():
-            break
+    with open(os.open("/dev/shm", os.O_TMPFILE | os.O_RDWR, 0o444), "wb") as input_file:
+        for seed, stdin in zip(seeds_and_inputs[::2], seeds_and_inputs[1::2], strict=True):
+            os.chdir(folder)
+            os.environ["CONUN_SEED"] = seed.decode()
+            replace_stdin(input_file, stdin)
+            answer, code = answer_of(run_call)
+            answers.append(answer)
+            size += len(answer)
+            is_full = size >= MAX_ANSWER_BYTES or time.monotonic() >= deadline
+            has_messages = not answer.endswith(NO_MESSAGES)
+            if code or is_full or has_messages or atexit._ncallbacks() != exit_handlers or has_left_anything():
+                break
     write_parts(output, answers)
     sys.exit(code)
 
@@ -65,11 +66,12 @@ def write_parts(file: IO[bytes], parts: list[bytes]) -> None:
         file.writelines([len(part).to_bytes(NUMBER_BYTES), part])
 
 
-def replace_stdin(content: bytes) -> None:
+def replace_stdin(file: IO[bytes], content: bytes) -> None:
     """It must be a file, because the processes that a call starts read it again."""
-    with open(os.open("/dev/shm", os.O_TMPFILE | os.O_RDWR, 0o444), "wb") as file:
-        file.write(content)
-        os.dup2(file.fileno(), 0)
+    file.seek(0)
+    file.write(content)
+    file.truncate()
+    os.dup2(file.fileno(), 0)
     # Only a seek from the end discards what has been buffered.
     sys.stdin.seek(0, os.SEEK_END)
     sys.stdin.seek(0)

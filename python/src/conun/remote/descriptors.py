@@ -9,7 +9,7 @@ import functools
 import os
 import sys
 import tempfile
-from typing import Any
+from typing import Any, Self
 
 from .capturing import MAX_CHARACTERS, messages
 
@@ -48,6 +48,42 @@ class Descriptors:
             os.dup2(self._saved[number], number)
             os.close(self._saved[number])
             os.close(file)
+
+    def is_unused(self) -> bool:
+        """Whether nothing has been written to the descriptors, and they still lead to their files."""
+        flush()
+        try:
+            statuses = [(os.fstat(number), os.fstat(file)) for number, file in self._files.items()]
+        except OSError:
+            return False
+        return all(os.path.samestat(now, own) and own.st_size == 0 and own.st_nlink > 0 for now, own in statuses)
+
+
+class SharedDescriptors:
+    """Serves the calls of a bundle with one redirection while they do not use it, because that costs as much as a call."""
+
+    def __init__(self) -> None:
+        self._open: Descriptors | None = None
+
+    def open(self) -> Self:
+        self._open = self._open or Descriptors()
+        return self
+
+    def close(self) -> None:
+        """After a call."""
+        if self._open and not self._open.is_unused():
+            self._restore()
+
+    def _restore(self) -> None:
+        if self._open:
+            self._open.close()
+        self._open = None
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: Any) -> None:
+        self._restore()
 
 
 def create_files() -> None:

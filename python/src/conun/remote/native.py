@@ -10,7 +10,7 @@ from typing import IO, Any
 
 from . import bundle, task
 from .capturing import messages, show_all_live
-from .descriptors import Descriptors, create_files, flush
+from .descriptors import Descriptors, SharedDescriptors, create_files, flush
 from .journal import Journal
 from .loading import load_definitions, preload
 from .script_names import find_definition, prefer_fork
@@ -66,11 +66,11 @@ def main(script: str) -> None:
         messages.add("notice", notice)
     try:
         if bundle.is_given():
-            with open(reserve_stdout(), "wb", closefd=False) as output:
-                bundle.run(functools.partial(run_call, script), output)
+            with open(reserve_stdout(), "wb", closefd=False) as output, Journal(), SharedDescriptors() as shared:
+                bundle.run(functools.partial(run_call, script, shared.open), output)
         else:
-            with open(reserve_stdout(), "w", closefd=False) as stdout:
-                run_call(script, stdout)
+            with open(reserve_stdout(), "w", closefd=False) as stdout, Journal():
+                run_call(script, Descriptors, stdout)
     except SystemExit as ending:
         # Python's exit takes longer than a short task, and is needed only to complete its files and end its pools.
         if not ending.code and os.getppid() == _setup_process and not has_files() and not bundle.has_children():
@@ -78,9 +78,9 @@ def main(script: str) -> None:
         raise
 
 
-def run_call(script: str, stdout: IO[str]) -> None:
-    with contextlib.redirect_stdout(stdout), Journal():
-        task.main(script, Descriptors)
+def run_call(script: str, redirect: Callable[[], object], stdout: IO[str]) -> None:
+    with contextlib.redirect_stdout(stdout):
+        task.main(script, redirect)
 
 
 def definitions_in_child(script: str) -> Callable[[str], Any]:
