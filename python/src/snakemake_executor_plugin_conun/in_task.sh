@@ -4,8 +4,13 @@ shopt -s globstar dotglob nullglob
 # Spot checks compare standard output, and tools print times there.
 exec >&2
 export TMPDIR=/tmp
-mkdir -p /out/outputs /out/logs /out/times
-echo >/out/times/begun
+
+# begin FOLDER...: creates the folders together. Starting programs takes most of a short job's time.
+begin() {
+  local paths=(/out/outputs /out/logs /out/times "$@")
+  in_batches mkdir -p --
+  echo >/out/times/begun
+}
 
 make_parent() {
   local path=${1%/}
@@ -15,8 +20,14 @@ make_parent() {
 # Inputs are copied, because tar, find, gzip and others treat links differently from files.
 copy_input() {
   make_parent "$2"
-  cp -RTf -- "$1" "$2"
-  chmod -R u+w -- "$2"
+  if [[ -f $1 && ! -x $1 ]]; then
+    # An existing file keeps its mode.
+    : >"$2"
+    cp -Tf -- "$1" "$2"
+  else
+    cp -RTf -- "$1" "$2"
+    chmod -R u+w -- "$2"
+  fi
 }
 
 # set_time PATH SECONDS: tools compare the times of files, such as an index's, and archives record them.
@@ -113,18 +124,27 @@ in_batches() {
 # return_undeclared DECLARED...: leaves only the other files and folders that the job has written.
 return_undeclared() {
   [ ${#at_start[@]} != 0 ] || return 0
-  local path paths=() folders=()
+  local path paths=() folders=() has_others=
+  local -A above_declared=()
+  for path; do
+    while path=${path%/*} && [ -n "$path" ]; do above_declared[$path]=1; done
+  done
   for path in /out/root/**; do
     if [[ -d $path && ! -L $path ]]; then
       [ -z "${at_start[$path]-}" ] || folders+=("$path")
+      [ -n "${at_start[$path]-}${above_declared[$path]-}" ] || has_others=1
     elif ! is_written "$path" || [[ $path == "$PWD"/.snakemake/* ]]; then
       paths+=("$path")
-    elif [ -L "$path" ]; then
-      resolve_links "$path"
-    elif [ -n "${at_start[$path]-}" ]; then
-      printf '%s\0' "${path#/out/root}" >>/out/undeclared-received
+    else
+      has_others=1
+      if [ -L "$path" ]; then
+        resolve_links "$path"
+      elif [ -n "${at_start[$path]-}" ]; then
+        printf '%s\0' "${path#/out/root}" >>/out/undeclared-received
+      fi
     fi
   done
+  [ -n "$has_others" ] || return 0
   in_batches rm -f --
   rm -rf -- "$@" "$PWD/.snakemake"
   paths=()

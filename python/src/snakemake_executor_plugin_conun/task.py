@@ -96,11 +96,12 @@ def last_commands(jobs: list[Any], declared: Declared, expected: Expected | None
 
 
 def script_of(sent: SentFiles, work: list[list[str]], declared: Declared, last: list[list[str]]) -> str:
+    folders = {os.path.abspath(path) for path in [".", *sent.folders]}
+    folders |= {os.path.dirname(os.path.abspath(path)) for path in sent.paths}
     commands = [
-        ["mkdir", "-p", task_path(os.getcwd())],
+        ["begin", *map(task_path, sorted(folders))],
         ["cd", task_path(os.getcwd())],
         *input_commands(sent.paths),
-        *([["mkdir", "-p", "--", *map(task_path, sent.folders)]] if sent.folders else []),
         ["mark_start"],
         ["append_to_path", SIDE],
         *work,
