@@ -1,6 +1,7 @@
 /** The scheduler's job of a command's `--key`. */
 import type { JobId, TaskInputs } from "@conun/sdk";
-import { readNames, skipStatements } from "@conun/sdk/internal/status";
+import { directoryIfInvited } from "@conun/sdk/internal/pools";
+import { skipStatements } from "@conun/sdk/internal/status";
 import {
   findKeyedJob,
   type KeyedJob,
@@ -13,7 +14,7 @@ import type { Conun } from "@conun/sdk/node";
 
 /** Undefined if the key has no such job. It may then have one on the market. */
 export async function scheduledIdOf({ client }: Conun, key: string, signal: AbortSignal): Promise<JobId | undefined> {
-  const { directory } = await readNames(client, signal);
+  const directory = await directoryIfInvited(client, signal);
   skipStatements(client, directory);
   const job = directory?.scheduler === undefined ? undefined : await findKeyedJob(directory.scheduler, key, signal);
   return job?.name as JobId | undefined;
@@ -22,7 +23,7 @@ export async function scheduledIdOf({ client }: Conun, key: string, signal: Abor
 /** Undefined where there is no scheduler. @throws ConunError `KEY_REUSED` */
 export async function keyedFor({ client }: Conun, work: Work, read: () => TaskInputs): Promise<KeyedJob | undefined> {
   const { pool, signal } = work.options;
-  const { directory } = await readNames(client, signal);
+  const directory = await directoryIfInvited(client, signal);
   const validator = directory?.scheduler;
   if (validator === undefined) return undefined;
   const keyed = await keyedJobFor({ client, validator }, work, read());
