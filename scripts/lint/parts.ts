@@ -27,7 +27,14 @@ const EXTENSIONS = {
     "sdk/src": ["access", "checkpoints", "members", "scheduler", "status", "rpc/members", "pools/network-pool.ts"],
     "sdk/src/node": ["invitations.ts", "login.ts", "login-key.ts", "members.ts", "scheduler"],
     "sdk/src/requester": ["streams", "results/trusted-lab.ts", "settle/administrator-stop.ts"],
-    "worker-node/src/services": ["scheduler", "directory-watch.ts", "job-users.ts", "member-watch.ts"],
+    "worker-node/src/services": [
+      "scheduler",
+      "directory-watch.ts",
+      "job-users.ts",
+      "market-need.ts",
+      "member-watch.ts",
+      "stake-on-demand.ts",
+    ],
     "storage-node/src": ["checkpoints", "funding", "group"],
   },
   containers: {
@@ -72,7 +79,7 @@ const ROOTS: Places = {
   "worker-node/src/runtime": ["computing.ts"],
   "worker-node/src/store": ["open-keeper.ts"],
   "storage-node/src": ["service.ts", "http-app.ts", "http-options.ts", "http-server.ts"],
-  "sdk/src/extensions": ["client.ts", "history.ts", "requester.ts", "rpc.ts", "run.ts"],
+  "sdk/src/extensions": ["client.ts", "history.ts", "privacy.ts", "requester.ts", "rpc.ts", "run.ts"],
 };
 
 /** The SDK's functions take only a client, so its core fetches the extensions from the roots in this folder. */

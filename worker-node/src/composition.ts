@@ -3,6 +3,7 @@ import { ProtocolWatch } from "./services/work/protocol-watch.ts";
 import "@conun/sdk/economy";
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
+import { recordProfile } from "@conun/sdk/internal/pools";
 import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
 import { BatchReader } from "./chain/batch-reader.ts";
@@ -352,7 +353,12 @@ export function compose({
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, batches, claims, committer, preparer, profit });
-  const profiles = new ProfilePublisher({ ...shared, containers, pools });
+  const profiles = new ProfilePublisher({
+    ...shared,
+    containers,
+    pools,
+    recordInDirectory: (profile) => recordProfile(shared.client, profile, shared.signal),
+  });
   const isHeldBack = (): boolean => isStopping() || marketLacksRoom(shared);
   const schedulerNode: SchedulerNode = new SchedulerNode({
     ...shared,

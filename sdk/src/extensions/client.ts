@@ -1,5 +1,4 @@
 import type { getLabMachines, getNetworkPool } from "../pools/network-pool.ts";
-import type { withLabPrivacy } from "../scheduler/default-privacy.ts";
 
 export { drawAllowance } from "../access/allowance.ts";
 export { wasStoppedByAdministrator } from "../access/stopped-jobs.ts";
@@ -11,8 +10,3 @@ export const networkPoolOf: typeof getNetworkPool = async (client, signal) =>
 /** The machines that have joined a closed network. */
 export const labMachinesOf: typeof getLabMachines = async (client, signal) =>
   client.deployment.members ? (await import("../pools/network-pool.ts")).getLabMachines(client, signal) : [];
-
-export const withDefaultPrivacy: typeof withLabPrivacy = async (client, options) =>
-  client.deployment.members
-    ? (await import("../scheduler/default-privacy.ts")).withLabPrivacy(client, options)
-    : options;

@@ -3,7 +3,6 @@
 export { fitProgram } from "../node/files/stage.ts";
 export { type Checking, type CheckTally, NO_CHECKS } from "../node/scheduler/check-options.ts";
 export { SAMPLE } from "../node/scheduler/check-sample.ts";
-export { honours, isSchedulable, schedulerOf } from "../scheduler/eligibility.ts";
 export { requireFittingMachine } from "../node/scheduler/fitting-machine.ts";
 export { JobCodec, type ScheduledResult } from "../node/scheduler/job-codec.ts";
 export { JobHandle } from "../node/scheduler/job-handle.ts";
@@ -20,3 +19,4 @@ export { watchScheduledJob } from "../node/scheduler/watch-job.ts";
 export { StreamEngine } from "../requester/streams/engine.ts";
 export { canAppend } from "../requester/streams/lab.ts";
 export type { StreamParts } from "../requester/streams/types.ts";
+export { honours, isSchedulable, schedulerOf } from "../scheduler/eligibility.ts";

@@ -41,11 +41,14 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
   current: Directory | undefined;
   /** Why the last request failed, if it did. */
   error: string | undefined;
-  /** Unix milliseconds of the last answer. */
-  seenAt = 0;
+  #seenAt = 0;
   #users = new Map<string, DirectoryUser>();
   #askedAt = Number.NEGATIVE_INFINITY;
   #reading: Promise<boolean> | undefined;
+
+  get contact(): NetworkFacts["contact"] {
+    return this.current && { block: this.current.block, seenAt: this.#seenAt, error: this.error };
+  }
 
   get isClosed(): boolean {
     return this.current?.closed === true;
@@ -59,7 +62,6 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
     return this.current?.trusted === true;
   }
 
-  /** Whether this worker is one of the machines of a lab that has a scheduler. */
   get isScheduled(): boolean {
     return this.current?.scheduler !== undefined && this.machine !== undefined;
   }
@@ -105,7 +107,7 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
     try {
       await this.#read();
       this.error = undefined;
-      this.seenAt = Date.now();
+      this.#seenAt = Date.now();
       return true;
     } catch (error) {
       this.error = describeError(error).message;

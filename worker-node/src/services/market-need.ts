@@ -1,5 +1,5 @@
 // A machine of a trusted lab follows the chain only once the market has work for it: docs/design/scheduler.md, "Machines".
-import { type Hex, describeError } from "@conun/sdk";
+import { describeError, type Hex } from "@conun/sdk";
 import type { Bookmark } from "../chain/bookmark.ts";
 import { Component } from "../component.ts";
 import type { LabShared } from "./directory-watch.ts";

@@ -2,21 +2,20 @@ import { isDeepStrictEqual } from "node:util";
 import { type Address, describeError, getWorkerProfile, setWorkerProfile } from "@conun/sdk";
 import type { WorkerProfile } from "@conun/sdk/internal";
 import { backoffDelay, steadyNow } from "@conun/sdk/internal";
-import { recordProfile } from "@conun/sdk/internal/pools";
 import { accountKeyOf } from "@conun/sdk/private";
 import { Component } from "../component.ts";
-import type { LabShared } from "./directory-watch.ts";
 import type { PoolWatch } from "./pool-watch.ts";
-import type { Service } from "./service.ts";
+import type { Service, Shared } from "./service.ts";
 import type { WorkerStatus } from "./status/worker-status.ts";
 
 const PUBLISHED = "published the worker's profile";
 const RETRY_MS = { first: 5_000, longest: 1_800_000 } as const;
 
 interface ProfilePublisherParts
-  extends Pick<LabShared, "account" | "client" | "config" | "directory" | "log" | "outbox" | "signal" | "works"> {
+  extends Pick<Shared, "account" | "client" | "config" | "directory" | "log" | "outbox" | "signal" | "works"> {
   readonly containers: { readonly status: WorkerStatus["containers"] };
   readonly pools: Pick<PoolWatch, "isMember">;
+  readonly recordInDirectory: (profile: WorkerProfile) => Promise<void>;
 }
 
 /** Where a profile goes: to the directory of a trusted lab, or to the pools contract under this owner. */
@@ -77,11 +76,11 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
   }
 
   async #publish(place: Place, containers: WorkerProfile["containers"]): Promise<void> {
-    const { account, client, log, outbox, signal } = this.parts;
+    const { account, client, log, outbox, recordInDirectory, signal } = this.parts;
     const { publicKey } = await accountKeyOf(client);
     const profile = { publicKey, ...(containers && { containers }) };
     if (place === "directory") {
-      await recordProfile(client, profile, signal);
+      await recordInDirectory(profile);
       return log.info({ containers }, PUBLISHED);
     }
     if (isDeepStrictEqual(profile, await getWorkerProfile(client, { operator: account.operator, signal }))) return;

@@ -35,6 +35,10 @@ export interface Service {
 
 /** What a closed network says of itself and of this machine. On an open network, all of it is false or undefined. */
 export interface NetworkFacts {
+  /** The block and the Unix milliseconds of the directory's last answer, and why a later request has failed. */
+  readonly contact: { readonly block: number; readonly seenAt: number; readonly error: string | undefined } | undefined;
+  /** Whether this worker is one of the machines of a lab that has a scheduler. */
+  readonly isScheduled: boolean;
   readonly isClosed: boolean;
   /** Whether it is closed, and has a pool of its own machines. */
   readonly isLab: boolean;

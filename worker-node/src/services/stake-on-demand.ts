@@ -3,14 +3,14 @@ import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { isStatementJob } from "@conun/sdk/internal/scheduler";
 import { Component } from "../component.ts";
 import { isUnfinished } from "../strategy/view.ts";
-import type { WorkerOptions } from "../worker.ts";
 import type { LabShared } from "./directory-watch.ts";
 import type { Service } from "./service.ts";
 
 const RETRY_MS = { first: 5_000, longest: 600_000 } as const;
 
-type Parts = Pick<LabShared, "account" | "directory" | "log" | "market" | "signal" | "wake" | "works"> &
-  Pick<WorkerOptions, "drawStake">;
+interface Parts extends Pick<LabShared, "account" | "directory" | "log" | "market" | "signal" | "wake" | "works"> {
+  readonly drawStake: ((signal: AbortSignal) => Promise<void>) | undefined;
+}
 
 /** Draws a lab machine's stake and gas when the first job of the market needs them. The scheduler's jobs need neither. */
 export class StakeOnDemand extends Component<Parts> implements Service {

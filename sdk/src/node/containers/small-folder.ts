@@ -47,9 +47,10 @@ export class SmallFolder {
         blocks += stats.blocks;
         for (const path of names.map((name) => below(folder.path, name))) {
           const file = lstatSync(path);
-          if (file.isDirectory() ? !isFrozen || folders.length >= FEW_FILES : file.nlink > 1) return undefined;
-          if (file.isDirectory()) folders.push(new SmallFolder(path));
-          else blocks += file.blocks;
+          const mayEnter = isFrozen && folders.length < FEW_FILES;
+          if (file.isDirectory() && mayEnter) folders.push(new SmallFolder(path));
+          else if (!file.isDirectory() && file.nlink <= 1) blocks += file.blocks;
+          else return undefined;
         }
       }
       return 512 * blocks;

@@ -5,12 +5,10 @@ import type { ChainState } from "../../chain/follower.ts";
 import { Component } from "../../component.ts";
 import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
-import type { LabShared } from "../directory-watch.ts";
 import type { Disputes } from "../disputes/disputes.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
-import type { Service } from "../service.ts";
-import type { StakeOnDemand } from "../stake-on-demand.ts";
+import type { Service, Shared } from "../service.ts";
 import type { UpgradeWatch } from "../upgrade-watch.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
@@ -30,7 +28,7 @@ const REPORT_MS = 1_000;
 export class Reporter
   extends Component<
     Pick<
-      LabShared,
+      Shared,
       | "account"
       | "client"
       | "computer"
@@ -56,7 +54,7 @@ export class Reporter
       readonly preparer: Pick<Preparer, "known">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
-      readonly stakeOnDemand: Pick<StakeOnDemand, "isDeferred">;
+      readonly stakeOnDemand: { readonly isDeferred: boolean };
       readonly stopCost: Pick<StopCost, "wei">;
       readonly tally: Pick<TaskTally, "save">;
       readonly upgrade: Pick<UpgradeWatch, "newer">;
@@ -93,9 +91,7 @@ export class Reporter
   /** A lab's machine that does not follow the chain hears from its server through the directory. */
   #chainState(): ChainState {
     const { directory, follower } = this.parts;
-    const { current, error, seenAt } = directory;
-    if (follower.state.seenAt > 0 || current === undefined) return { ...follower.state, block: follower.newest };
-    return { ...follower.state, block: current.block, seenAt, error };
+    return { ...follower.state, block: follower.newest, ...(follower.state.seenAt === 0 && directory.contact) };
   }
 
   #jobsInHand(): WorkerStatus["jobsInHand"] {
