@@ -96,7 +96,7 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
   it("moves a long WebAssembly task with its checkpoint, and limits it only by its budget", async () => {
     writeFileSync(join(ada.folder, "long.wasm"), LONG);
     const posted = await ada.run(`conun job map long.wasm ${lines("long", [1])} --budget 5 --yes --no-wait`);
-    expect(posted.log).to.match(/for at most 1\d(\.\d)? h/);
+    expect(posted.log).to.contain("for at most 720 h").and.contain("up to 15 thread-hours");
     const isSaving = (name) => globSync("data/**/snapshots/*", { cwd: lab.computer(name).folder }).length > 0;
     const first = await until("a snapshot is made", () => [...workers.keys()].find(isSaving), { seconds: 120 });
     await lab.computer(first).run("conun-worker pause");

@@ -89,7 +89,7 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     const original = join(lab.server.folder, "lab/server/data", SCHEDULER_FILE);
     for (const ending of ["-wal", ""]) copyFileSync(original + ending, copy + ending);
     using table = new Database(copy);
-    return table.get("SELECT status, tasks FROM jobs WHERE name = ?", name);
+    return table.get("SELECT status, tasks, check_micros FROM jobs WHERE name = ?", name);
   }
 
   before(async () => {
@@ -150,6 +150,17 @@ describeWithEngines("Snakemake in a lab with a scheduler", function () {
     expect(await run.ended).to.equal(1);
     expect(run.log).to.contain("exceeded its time limit");
     expect(rowOf(postedBy(run)[0])).to.include({ tasks: 1 });
+  });
+
+  it("has another machine repeat the steps that are to be checked", async () => {
+    const second = await lab.desktop("pc2", await lab.invite("spare --worker --machines 1"));
+    const run = await succeeded(snakemake(sleeping(1), "--conun-check=1"));
+    expect(run.log, second.log).not.to.contain("was not checked");
+    expect(String(read("second"))).to.equal("awake\n");
+    const row = rowOf(postedBy(run)[0]);
+    expect(row).to.include({ status: "finished", tasks: 2 });
+    expect(row.check_micros).to.be.above(1_000_000);
+    await second.end();
   });
 
   it("goes on after a restart of the server", async () => {

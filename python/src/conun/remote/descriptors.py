@@ -60,7 +60,7 @@ class Descriptors:
 
 
 class SharedDescriptors:
-    """Serves the calls of a bundle with one redirection while they do not use it, because that costs as much as a call."""
+    """The calls of a bundle share one redirection until one uses it, because opening it is slow."""
 
     def __init__(self) -> None:
         self._open: Descriptors | None = None
