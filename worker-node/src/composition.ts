@@ -447,7 +447,7 @@ export function compose({
       public: nodePay?.status(),
       phones: phones && { address: phones.address, crew: phones.status() },
     }),
-    ...{ ...shared, upgrade, containers, metrics, preparer, stakeOnDemand, tally: computing.tally },
+    ...{ ...shared, upgrade, containers, metrics, preparer, schedulerNode, stakeOnDemand, tally: computing.tally },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const disk = new DiskWatch(shared);

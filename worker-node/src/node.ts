@@ -219,7 +219,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
         producer.drain();
         // The second half of the time is for releases and reveals.
         windDown.handBack(left() - seconds / 2, left());
-        const isComputing = producer.unfinished || schedulerNode.isBusy;
+        const isComputing = producer.unfinished || schedulerNode.tasks.length > 0;
         if (isComputing || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
         loop.wake();
         await sleep(50, undefined, { signal }).catch(() => undefined);

@@ -105,9 +105,9 @@ export class MachineSession {
     return this.#used;
   }
 
-  /** Whether it has a task, or a result that the server has not stored yet. */
-  get isBusy(): boolean {
-    return this.#held.size > 0;
+  /** Those that wait or run, or whose results the server has not stored yet. */
+  get tasks(): MachineTask[] {
+    return [...this.#held.values()].map(({ task }) => task);
   }
 
   /** Tasks that have started go on, also if they no longer fit. */

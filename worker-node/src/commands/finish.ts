@@ -45,13 +45,13 @@ export async function finishCommand(context: CommandContext): Promise<number> {
     if (!isAsked) out.note(ASKED);
     isAsked = true;
     if (status?.finishing && status.state === "working" && !stuck) {
-      const isClear = !isOpen && Object.keys(status.drafts).length === 0;
+      const isClear = !isOpen && Object.keys(status.drafts).length === 0 && status.scheduledTasks === undefined;
       if (isClear && status.updatedAt > clearAt) return end(true, SAFE_TO_SWITCH_OFF);
       clearAt = isClear ? status.updatedAt : Number.POSITIVE_INFINITY;
       const about = summaryOf(status);
       if (!isClear && (about !== told.about || Date.now() > told.at + AGAIN_MS)) {
         const openText = isLab ? labFinishingText : switchOffText;
-        out.note(sentence(isOpen ? openText(status) : "finishing the batches in hand"));
+        out.note(sentence(isOpen ? openText(status) : `finishing the ${isLab ? "tasks" : "batches"} in hand`));
         told = { about, at: Date.now() };
       }
     }

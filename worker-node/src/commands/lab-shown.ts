@@ -13,10 +13,14 @@ import type { CommandContext } from "./context.ts";
 export const speaksOfLab = ({ verbose }: CommandContext, status: WorkerStatus | undefined): boolean =>
   status?.isLab === true && verbose !== true;
 
-export function labSwitchOffText({ claimed, commitments }: WorkerStatus): string {
+export function labSwitchOffText({ claimed, commitments, scheduledTasks }: WorkerStatus): string {
   const batches = (claimed?.batches ?? 0) + commitments.filter(({ status }) => status === "committed").length;
-  if (batches === 0) return SAFE_TO_SWITCH_OFF;
-  return `keep this machine on until it has finished ${count(batches, "batch", "batches")} of tasks; if it goes off now, that work is repeated`;
+  const work = [
+    ...(scheduledTasks === undefined ? [] : [count(scheduledTasks, "task")]),
+    ...(batches === 0 ? [] : [`${count(batches, "batch", "batches")} of tasks`]),
+  ];
+  if (work.length === 0) return SAFE_TO_SWITCH_OFF;
+  return `keep this machine on until it has finished ${work.join(" and ")}; if it goes off now, that work is repeated`;
 }
 
 /** For a worker that has results to stand by, even if it has no batch in hand. */

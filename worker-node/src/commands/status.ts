@@ -166,7 +166,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
       ...stateRows,
       ["server", running && chain.error !== undefined ? "does not answer; see conun-worker why" : undefined],
       ...workRows,
-      batches,
+      ...(working.length === 0 ? [] : [batches]),
       ["switching off", running && !stuck ? labSwitchOffText(status) : undefined],
       ...wrongRows(status),
     ]);

@@ -8,6 +8,8 @@ import { account, jobOf, word } from "../lib/samples.ts";
 
 const place = (block: number): Cursor => ({ block, hash: word(block) });
 
+const roundOnMarket = (parts) => Object.assign(new Rounds(parts), { isOnMarket: true }).round();
+
 describe("a round", () => {
   it("ends where a fork comes in between: the place to go on after a restart stays before every open job", async () => {
     const market = new MarketView(account(1));
@@ -27,11 +29,11 @@ describe("a round", () => {
         market.clear();
       },
     };
-    await new Rounds({ follower, services: [forked, bookmark] } as never).round();
+    await roundOnMarket({ follower, services: [forked, bookmark] });
     expect(kept).to.deep.equal([]);
     market.apply([posted], 20, place(10));
     follower.ready = true;
-    await new Rounds({ follower, services: [bookmark] } as never).round();
+    await roundOnMarket({ follower, services: [bookmark] });
     expect(kept).to.deep.equal([place(10)]);
   });
 });

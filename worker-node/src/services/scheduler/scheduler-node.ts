@@ -61,8 +61,9 @@ export class SchedulerNode implements Service {
     return { threads, memoryBytes: memoryMib * MIB, gpus };
   }
 
-  get isBusy(): boolean {
-    return this.#session.isBusy;
+  /** The job of each task that this machine holds. */
+  get tasks(): { readonly jobId: string; readonly user: string }[] {
+    return this.#session.tasks.map(({ job }) => ({ jobId: job.name, user: job.user }));
   }
 
   round(): void {

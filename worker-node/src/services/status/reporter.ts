@@ -54,6 +54,7 @@ export class Reporter
       readonly preparer: Pick<Preparer, "known">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
+      readonly schedulerNode: { readonly tasks: readonly { readonly jobId: string; readonly user: string }[] };
       readonly stakeOnDemand: { readonly isDeferred: boolean };
       readonly stopCost: Pick<StopCost, "wei">;
       readonly tally: Pick<TaskTally, "save">;
@@ -95,12 +96,12 @@ export class Reporter
   }
 
   #jobsInHand(): WorkerStatus["jobsInHand"] {
-    const { drafts, preparer } = this.parts;
-    const jobs = new Map(drafts.all.map(({ job }) => [job.id, job]));
-    return [...jobs].map(([jobId, job]) => ({
-      jobId,
-      name: shortLine(preparer.known(job)?.material.manifest.name ?? "", 80) || undefined,
-    }));
+    const { drafts, preparer, schedulerNode } = this.parts;
+    const names = new Map([
+      ...drafts.all.map(({ job }) => [job.id, preparer.known(job)?.material.manifest.name ?? ""] as const),
+      ...schedulerNode.tasks.map(({ jobId, user }) => [jobId, user] as const),
+    ]);
+    return [...names].map(([jobId, name]) => ({ jobId, name: shortLine(name, 80) || undefined }));
   }
 
   status(): WorkerStatus {
@@ -162,6 +163,7 @@ export class Reporter
       jobs: [...market.jobs].length,
       drafts: stages,
       jobsInHand: this.#jobsInHand(),
+      scheduledTasks: this.parts.schedulerNode.tasks.length || undefined,
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
       stopCost: this.parts.stopCost.wei?.toString(),
       waitingTasks,

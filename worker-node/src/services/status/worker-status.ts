@@ -79,7 +79,9 @@ export interface WorkerStatus {
   /** Jobs that can still be worked on. */
   readonly jobs: number;
   readonly drafts: Readonly<Record<string, number>>;
-  /** The jobs of which this worker has batches in progress. A private job has no name here. */
+  /** How many tasks of a lab's scheduler it holds. */
+  readonly scheduledTasks?: number | undefined;
+  /** The jobs of which this worker has tasks in progress. A private job has no name here, and a scheduler's has its user's. */
   readonly jobsInHand?: readonly { readonly jobId: string; readonly name?: string | undefined }[] | undefined;
   /** Batches that are claimed and have no result on chain yet, when the first is due, in Unix seconds, and their bonds. */
   readonly claimed?: { readonly batches: number; readonly due: number; readonly bonds?: string } | undefined;
