@@ -154,7 +154,7 @@ describe("Node entry", function () {
     const usual = { ...conunPaths({ ...process.env, CONUN_DATA_DIR: "" }), localNetwork: place("none.json") };
     const person = await loadNetwork("local", { paths: usual }).catch((e: unknown) => e);
     expect((person as ConunError).hint).to.equal(
-      "Start a local chain with `conun dev`, or name another network. To earn on one, run `conun-worker join URL`.",
+      "Start a local chain with `conun dev`, or name another network. In a lab, run `conun login`. To earn on one, run `conun-worker join URL`.",
     );
     const missing = await loadNetwork("x", { paths }).catch((e: unknown) => e);
     expect((missing as ConunError).hint).to.contain("mine, other, third");

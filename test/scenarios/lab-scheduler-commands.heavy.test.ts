@@ -55,7 +55,7 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
       "slept 4\n",
       "arriving\nleaving\n",
     ]);
-    expect(textAt("a-out", "index.csv")).to.match(/\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,"?trust in pool lab/);
+    expect(textAt("a-out", "index.csv")).to.match(/\nthird.txt,third.txt,0,\d+,0\.0*[1-9]\d*,trust in pool lab\n/);
 
     writeInputs("a", { "first.txt": "0 0" });
     const mended = JSON.parse((await ada.run(map("a", "--output", "json"))).out);
@@ -157,6 +157,22 @@ describeWithEngines("the job commands in a lab with a scheduler", function () {
     expect((await ada.run(`conun job describe ${id}`)).out).to.match(/state +cancelled\nprogress +2 done, 1 stopped/);
     writeInputs("c", { 3: "0 0" });
     expect(JSON.parse((await ada.run(map("c", "--output", "json"))).out)).to.include({ ok: true, reused: 2 });
+  });
+
+  it("tells a machine's owner of its task, and has `finish` wait for that", async () => {
+    const desktop = lab.computer("pc2");
+    writeInputs("f", { 1: "15 0" });
+    const job = ada.start(map("f", "--mount", "shared"));
+    const id = await jobOf(job);
+    const shown = await until("the task is shown", async () => {
+      const { out } = await desktop.run("conun-worker status");
+      return out.includes(`${id} (ada)`) && out;
+    });
+    expect(shown).to.contain("keep this machine on until it has finished 1 task;");
+    await desktop.run("conun-worker finish");
+    expect((await json(ada, `job describe ${id}`)).state).to.equal("done");
+    await desktop.run("conun-worker resume");
+    expect(await job.ended, job.log).to.equal(0);
   });
 
   it("runs a single task of a user who has just logged in, which the administrator can stop", async () => {

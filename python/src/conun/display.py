@@ -196,7 +196,7 @@ class Display:
                 self._bar.clear()
 
     def posted(self, job: JobProgress, job_id: str) -> None:
-        job.is_unfinished = True
+        job.is_unfinished, job.status = True, ""
         if job.posting_note:
             self.note(job.posting_note)
         self.command_note(job, f"job {job_id}", "plan")

@@ -13,7 +13,7 @@ import type { LinkEvents } from "./link.ts";
 const HINTS: Partial<Record<RefusalCode, string>> = {
   BUDGET_TOO_SMALL:
     "Repeat the command with a larger budget. With the same --out, it computes only the missing results.",
-  JOB_PRIVATE: "Ask the job's user for its results.",
+  JOB_PRIVATE: "Ask the job's user to run `conun job share`, or for the results of a private job.",
   JOB_UNKNOWN: "Repeat the job's command to compute its results again.",
   RUN_OUT_OF_BUDGET: "`conun job fund JOB AMOUNT` continues it. It keeps its results and checkpoints.",
 };

@@ -50,8 +50,9 @@ export interface ResultSource {
 export const guaranteeFor = ({ isPrivate }: Pick<ResultSource, "isPrivate">): Guarantee =>
   guaranteeOf({ resolver: NOBODY }, { isDeterministic: false, isPrivate });
 
+/** A job that is not private is not public either: only its user can share it. */
 export const trustText = (names: Names, isPrivate = false): string =>
-  `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}; ${isPrivate ? "private" : "public"}`;
+  `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}${isPrivate ? "; private" : ""}`;
 
 export function tallyText({ checked, corrected }: CheckTally): string {
   if (corrected > 0) return `corrected; ${count(corrected, "result")} computed again`;
