@@ -33,6 +33,8 @@ export async function listRows(context: BenchContext): Promise<Row[]> {
   await lab.server.start("conun network start lab").line(START_SECONDS);
   const { out } = await user.run("conun job list");
   if (!out.includes(`job-${JOBS - 1}`)) throw new Error(`The list lacks the newest job:\n${out}`);
+  // The first run of a command fills its code cache.
+  for (const line of ["conun --version", "conun status"]) await user.run(line);
   const runs = await repeat(context, async () => ({
     start: await secondsOf(() => user.run("conun --version")),
     list: await secondsOf(() => user.run("conun job list")),

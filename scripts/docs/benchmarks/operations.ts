@@ -98,7 +98,7 @@ export const OPERATIONS: Benchmarks = {
   breadth: {
     title: "The lab scheduler",
     about:
-      "The first five rows are of the [scheduler](../design/scheduler.md) alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, all on the same computer as their peer and with the image loaded. For the lists, 100,000 finished jobs are written directly into the table of a lab without machines, so its chain lacks their statements. The figures are medians of three runs.",
+      "The first five rows are of the [scheduler](../design/scheduler.md) alone, with its database on disk and without a chain. One other process holds the clients and 300 simulated machines with one thread each, all on TLS connections. Their tasks wait instead of computing. A run has 30,000 tasks with 200 bytes of input and of output. The other rows have a real validator and two machines of one thread, all on the same computer as their peer and with the image loaded. For the lists, 100,000 finished jobs are written directly into the table of a lab without machines, so its chain lacks their statements. The figures are medians of three runs. More than half of a map's time goes into the fork that gives each item a fresh state: it copies about 800 pages, whose cost varies widely between virtual machines.",
     labels: {
       scheduler_tasks_s: "Tasks that take no time",
       scheduler_cpu_ms: "The scheduler's CPU time for each of them",
