@@ -5,7 +5,6 @@ import { Component } from "../../component.ts";
 import { DETAILED_REFUSALS, FULL_DISK_STATE, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
 import { addUsage, type Capacity, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
 import { isUnfinished, type JobView } from "../../strategy/view.ts";
-import type { MarketNeed } from "../market-need.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { JobRefusals } from "../work/refusal-book.ts";
@@ -22,7 +21,7 @@ interface OwnReportParts
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly disk: Pick<DiskWatch, "isFull">;
   readonly isDraining: () => boolean;
-  readonly marketNeed: Pick<MarketNeed, "quietBlock">;
+  readonly marketNeed: { readonly quietBlock: number };
   /** What the tasks of a lab's scheduler occupy. */
   readonly scheduled: () => Usage;
   /** Whether the whole network runs on this machine. */
