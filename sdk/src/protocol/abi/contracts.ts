@@ -79,13 +79,14 @@ const cache = new Map<string, Compiled>();
 /**
  * Encoder, decoder and items of a contract; made when it is first asked for.
  *
- * @param name Limits it to the items of this name. Compiling a whole contract would delay each command.
+ * @param name Limits it to the items of this name, which may be a signature. Compiling a whole contract would delay each command.
  */
 export function compiled(contract: ContractName, name?: string): Compiled {
   const key = name === undefined ? contract : `${contract}.${name}`;
   const made = cache.get(key);
   if (made !== undefined) return made;
-  const abi = known.get(contract)?.filter((item) => name === undefined || item.name === name);
+  const wanted = name?.split("(")[0];
+  const abi = known.get(contract)?.filter((item) => wanted === undefined || item.name === wanted);
   if (abi === undefined) throw new TypeError(`Import "@conun/sdk/economy" to use the contract "${contract}".`);
   const codec = new Interface(abi);
   const items = new Map<string, AbiItem>();
