@@ -1,3 +1,6 @@
+/** `setTimeout` fires at once if its delay is longer. */
+const LONGEST_DELAY_MS = 2 ** 31 - 1;
+
 /** Calls a function after a time that stands still while it is paused. */
 export class PausableTimer {
   readonly #call: () => void;
@@ -21,6 +24,13 @@ export class PausableTimer {
   resume(): void {
     if (this.#timer !== undefined) return;
     this.#since = performance.now();
-    this.#timer = setTimeout(this.#call, Math.max(0, this.#left));
+    const goOn = (): void => {
+      this.pause();
+      this.resume();
+    };
+    this.#timer =
+      this.#left > LONGEST_DELAY_MS
+        ? setTimeout(goOn, LONGEST_DELAY_MS)
+        : setTimeout(this.#call, Math.max(0, this.#left));
   }
 }

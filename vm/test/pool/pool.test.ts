@@ -222,6 +222,12 @@ describe("pool", function () {
     await alive();
   });
 
+  it("a task may have more time than a timer can hold", async () => {
+    const id = await load(programs.endless);
+    const { kind } = await pool.run(id, nothing, { ...unlimited, steps: 10n ** 8n }, { timeoutMs: 30 * 86_400_000 });
+    expect(kind).to.equal("trapped");
+  });
+
   it("an aborted task ends with the signal's reason, running or waiting, and leaves no listener", async () => {
     const id = await load(programs.endless);
     const reason = new Error("enough");
