@@ -150,11 +150,13 @@ describe("Node entry", function () {
     expect(await code(loadNetwork("mine", { path }))).to.equal("CONFIG_INVALID");
     // Folders of its own, as a service has.
     const service = await loadNetwork("local", { paths }).catch((e: unknown) => e);
-    expect((service as ConunError).hint).to.match(/networks\.json defines \(there: mine, other, third\).*conun dev/);
+    expect((service as ConunError).hint).to.match(
+      /networks\.json defines \(there: mine, other, third\).*conun dev.*conun login/,
+    );
     const usual = { ...conunPaths({ ...process.env, CONUN_DATA_DIR: "" }), localNetwork: place("none.json") };
     const person = await loadNetwork("local", { paths: usual }).catch((e: unknown) => e);
     expect((person as ConunError).hint).to.equal(
-      "Start a local chain with `conun dev`, or name another network. In a lab, run `conun login`. To earn on one, run `conun-worker join URL`.",
+      "Start a local chain with `conun dev`, or name another network. To earn on one, run `conun-worker join URL`. To use a lab, run `conun login`.",
     );
     const missing = await loadNetwork("x", { paths }).catch((e: unknown) => e);
     expect((missing as ConunError).hint).to.contain("mine, other, third");

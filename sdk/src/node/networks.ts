@@ -92,16 +92,18 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
   };
 }
 
+const IN_A_LAB = "To use a lab, run `conun login`.";
+
 /** What helps without a local chain. Services have a data folder of their own, to which nobody's `conun dev` writes. */
 async function localHint({ data, networks }: Paths): Promise<string> {
   if (data === conunPaths({ ...process.env, CONUN_DATA_DIR: "" }).data)
-    return "Start a local chain with `conun dev`, or name another network. In a lab, run `conun login`. To earn on one, run `conun-worker join URL`.";
+    return `Start a local chain with \`conun dev\`, or name another network. To earn on one, run \`conun-worker join URL\`. ${IN_A_LAB}`;
   const known = await readNetworks(networks).then(
     (all) => listed(networks, Object.keys(all ?? {})),
     (error: Error) => `${networks} defines (${error.message.replace(`${networks}: `, "")})`,
   );
   const other = `name a network that ${known}`;
-  return `For a service, ${other}; to develop, start a local chain with \`conun dev\` and the same data folder, ${data}.`;
+  return `For a service, ${other}; to develop, start a local chain with \`conun dev\` and the same data folder, ${data}. ${IN_A_LAB}`;
 }
 
 const listed = (path: string, names: readonly string[]): string =>
