@@ -117,7 +117,8 @@ export async function writeScheduled(
     ...{ ok: delivered.isOk && early === undefined, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
     ...{ spent, cost: spent, ...speed, final: windowEnd === null, windowEnd },
   };
-  const evidence = checks.checked + checks.corrected === 0 ? TRUSTED_MACHINES : tallyText(checks);
+  const unchecked = job.isWatched ? "no result by this command; the lab's machines are trusted" : TRUSTED_MACHINES;
+  const evidence = checks.checked + checks.corrected === 0 ? unchecked : tallyText(checks);
   const rows: Row[] = [...delivered.rows, ["checked", evidence], ["used", LAB_WORDS.amount(spent)]];
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));

@@ -39,6 +39,8 @@ export interface ResultSource {
   readonly tasks: number;
   readonly names: Names;
   readonly isPrivate: boolean;
+  /** Whether another command has submitted it, and may have checked it. */
+  readonly isWatched?: boolean;
   /** What this command's spot checks have found. */
   checks?(): CheckTally;
   /** Hands out each result, until the job ends or the context's signal aborts. */
@@ -92,7 +94,7 @@ export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
     const check = { ...comparison, share: flags.check, confidence: flags.confidence, wait: !takesCorrections, onTally };
     await watchWithRetries(context, { ...job, client: reader.client }, check, onResult).catch(noteEnd);
   };
-  return { id, tasks, names, isPrivate, follow, goesOn: () => goesOn, checks: () => tally };
+  return { id, tasks, names, isPrivate, isWatched: true, follow, goesOn: () => goesOn, checks: () => tally };
 }
 
 const added = (a: CheckTally, b: CheckTally): CheckTally => ({
