@@ -202,7 +202,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     page.setDefaultTimeout(300_000);
     await page.goto(/https:\S+\/invite\/[\w-]+/.exec(lab.validator.out)?.[0] ?? "");
     await page.getByRole("table", { name: "Machines" }).getByText(machine, { exact: true }).waitFor();
-    await page.getByRole("row", { name: /^student (~ )?(< )?0\.\d+ / }).waitFor();
+    await page.getByRole("row", { name: /^student ~ (< )?0\.\d+ / }).waitFor();
     const firstJob = page.getByRole("listitem").filter({ hasText: "student" }).last();
     await firstJob.getByRole("button", { name: "Logs" }).click();
     await page.getByText(`${machine} · succeeded`).waitFor();
