@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { type RunLog, RunLogs } from "../core/logs.ts";
 import { jobHandle } from "./job-handle.ts";
-import { followScheduledLogs, isScheduled, readScheduled } from "./scheduled-jobs.ts";
+import { isScheduled, readScheduled, scheduledLogs } from "./scheduled-jobs.ts";
 
 const DRAW_MS = 250;
 const RETRY_MS = 15_000;
@@ -26,7 +26,7 @@ async function entriesOf(
   const followScheduled = async (error?: unknown): Promise<AsyncIterable<LogEntry> | "private"> => {
     const scheduled = await readScheduled(id, signal);
     if (scheduled === undefined) throw error;
-    return scheduled.isPrivate ? "private" : followScheduledLogs(scheduled, task, signal);
+    return scheduled.isPrivate ? "private" : scheduledLogs(scheduled, { task, follow: true, signal });
   };
   if (isScheduled(id)) return followScheduled();
   const job = await jobHandle(id).catch((error: unknown) =>

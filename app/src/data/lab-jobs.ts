@@ -1,20 +1,21 @@
-import type { JobId, TaskResult } from "@conun/sdk";
+import type { JobId, LogEntry, TaskResult } from "@conun/sdk";
 import { type JobReport, JobReports, type ReportedRun } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { isUnderWay } from "../core/lab-job.ts";
 import { RunLogs } from "../core/logs.ts";
 import { pythonAnswerOf } from "../core/python-answer.ts";
-import { type LabReport, reportOfScheduled } from "../core/scheduled-job.ts";
+import { type LabReport, reportOfScheduled, type ScheduledReport } from "../core/scheduled-job.ts";
 import { chainClient } from "./client.ts";
 import { jobHandle } from "./job-handle.ts";
 import { releaseRetry } from "./lab-key.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";
-import { isScheduled, readScheduled } from "./scheduled-jobs.ts";
+import { isScheduled, readerOfRuns, readScheduled, scheduledLogs } from "./scheduled-jobs.ts";
 
 const EVERY_MS = { moving: 3_000, still: 9_000 } as const;
 const LAST_LINES = 8;
+const NO_RUNS: readonly ReportedRun[] = [];
 
 const endOf = (lines: readonly string[]): string => lines.slice(-LAST_LINES).join("\n");
 
@@ -59,6 +60,14 @@ export function useTimedRuns(report: JobReport): readonly ReportedRun[] | undefi
   return useQuery(`runs ${id}`, read, { every }).known.value.data;
 }
 
+/** The runs that have ended. Only those who can read a job's logs get any. */
+export function useScheduledRuns({ scheduled: job, tally }: ScheduledReport): readonly ReportedRun[] {
+  const read = useMemo(() => readerOfRuns(job), [job.name]);
+  const isReadable = !job.isPrivate && (job.stored !== undefined || job.isShared);
+  const every = EVERY_MS[isUnderWay(tally) ? "moving" : "still"];
+  return useQuery(isReadable ? `runs ${job.name}` : undefined, read, { every }).known.value.data ?? NO_RUNS;
+}
+
 /** The ids of the newest jobs whose name or user contains a text. */
 export function useNewest(count: number, text: string): Query<readonly string[]> {
   const has = (words = ""): boolean => words.toLowerCase().includes(text.toLowerCase());
@@ -84,10 +93,20 @@ export function useViewer(): Viewer | undefined {
 
 /**
  * The last lines that a failed task wrote to standard error. A container's result has them too, where no log is kept.
- * Of a WebAssembly task, only a Python function's traceback is known; otherwise the answer is null.
+ * Of a WebAssembly task on the market, only a Python function's traceback is known; otherwise the answer is null.
  */
 export function useLogEnd({ jobId, taskInJob: task, operator, endedAt }: ReportedRun): Query<string | null> {
   return useQuery(`log end ${jobId} ${task} ${endedAt}`, async (signal) => {
+    const loggedEnd = async (entries: AsyncIterable<LogEntry>): Promise<string | undefined> => {
+      const logs = new RunLogs();
+      for await (const entry of entries) {
+        if (entry.jobId === jobId && entry.operator.toLowerCase() === operator.toLowerCase()) logs.add(entry);
+      }
+      const [run] = logs.runs;
+      return run && endOf(run.lines.filter((line) => typeof line === "string"));
+    };
+    const scheduled = isScheduled(jobId) ? await readScheduled(jobId, signal) : undefined;
+    if (scheduled !== undefined) return (await loggedEnd(scheduledLogs(scheduled, { task, signal }))) ?? "";
     const job = await jobHandle(jobId);
     const readResult = async (): Promise<TaskResult | undefined> => {
       const results = await job.resultsOf(BigInt(Math.floor(task / job.spec.batchSize)), { stream: true, signal });
@@ -98,12 +117,8 @@ export function useLogEnd({ jobId, taskInJob: task, operator, endedAt }: Reporte
       const traceback = result && pythonAnswerOf(result.output, true);
       return traceback === undefined ? null : endOf(traceback.split("\n"));
     }
-    const logs = new RunLogs();
-    for await (const entry of job.logs({ task, signal })) {
-      if (entry.jobId === jobId && entry.operator.toLowerCase() === operator.toLowerCase()) logs.add(entry);
-    }
-    const [run] = logs.runs;
-    if (run !== undefined) return endOf(run.lines.filter((line) => typeof line === "string"));
+    const logged = await loggedEnd(job.logs({ task, signal }));
+    if (logged !== undefined) return logged;
     const kept = new TextDecoder().decode((await readResult())?.log);
     return endOf(kept.trimEnd().split("\n"));
   });

@@ -1,9 +1,11 @@
-import type { LogEntry } from "@conun/sdk";
-import { getDirectory } from "@conun/sdk/internal/pools";
+import type { JobId, LogEntry } from "@conun/sdk";
+import { getDirectory, scheduledLogsOf } from "@conun/sdk/internal/pools";
 import {
   hasEnded,
   type JobSummary,
+  LoggedRuns,
   listScheduledJobs,
+  type ReportedRun,
   readScheduledLogs,
   stopScheduledJob,
 } from "@conun/sdk/internal/status";
@@ -14,7 +16,7 @@ const validators = new WeakMap<object, string>();
 /** The jobs that were found there. One that has ended does not change any more. */
 const known = new Map<string, JobSummary>();
 
-async function schedulerUrl(signal: AbortSignal): Promise<string | undefined> {
+export async function schedulerUrl(signal: AbortSignal): Promise<string | undefined> {
   const client = await chainClient();
   const validator = validators.get(client) ?? (await getDirectory(client, { signal }))?.scheduler;
   if (validator !== undefined) validators.set(client, validator);
@@ -42,11 +44,19 @@ export async function stopScheduled(job: JobSummary): Promise<void> {
   await stopScheduledJob((await schedulerUrl(signal)) as string, job, { now: true, signal });
 }
 
-export async function* followScheduledLogs(
+export async function* scheduledLogs(
   job: JobSummary,
-  task: number | undefined,
-  signal: AbortSignal,
+  options: Parameters<typeof readScheduledLogs>[3],
 ): AsyncGenerator<LogEntry> {
-  const validator = (await schedulerUrl(signal)) as string;
-  yield* readScheduledLogs(await chainClient(), validator, job, { task, follow: true, signal });
+  yield* readScheduledLogs(await chainClient(), (await schedulerUrl(options.signal)) as string, job, options);
+}
+
+/** @returns A function that gives the job's runs that have ended, and fetches only the new ones. */
+export function readerOfRuns(job: JobSummary): (signal: AbortSignal) => Promise<ReportedRun[]> {
+  let logged: LoggedRuns | undefined;
+  return async (signal) => {
+    logged ??= new LoggedRuns(scheduledLogsOf((await schedulerUrl(signal)) as string, job));
+    await logged.read(signal);
+    return logged.all.map((run) => ({ ...run, jobId: job.name as JobId, taskInJob: run.task }));
+  };
 }

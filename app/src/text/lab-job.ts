@@ -18,6 +18,7 @@ export const labJobWords = texts({
     exitCode: (code: number) => `exit code ${code}`,
     failedTasks: "Failed tasks",
     noResult: "no result",
+    notKept: "The server does not have this result.",
     replay: "To see its error message, run:",
 
     waiting: "Tasks are waiting.",
@@ -56,13 +57,13 @@ export const labJobWords = texts({
     retriedBefore: "This job has been retried before, so some of these tasks may have succeeded since.",
     sameLimits: "A task that exceeded a limit will probably do so again. To raise the limit, run this instead:",
     intoFolder: "To put the new results into the folder of the others, run this instead:",
-    retryThere: "To run the failed and unfinished tasks again, run:",
     post: "Retry",
     cannotRetry: "A browser cannot retry this job",
     privateRetry: "Only the computer that posted it has its key. Run this there:",
     webAssemblyRetry: "WebAssembly tasks are measured on your computer first. Run this there:",
     streamRetry:
       "Only the program that sent these tasks can use their results. Run it again; Snakemake repeats only the missing steps.",
+    expiredRetry: "The server no longer keeps its inputs. Repeat the command that posted it.",
     noQuota: "Your quota does not cover this retry.",
     noQuotaHint: "Nothing was posted. Wait until other jobs end, or ask the administrator for more.",
   },
@@ -82,6 +83,7 @@ export const labJobWords = texts({
     exitCode: (code: number) => `종료 코드 ${code}`,
     failedTasks: "실패한 일감",
     noResult: "결과 없음",
+    notKept: "서버에 이 결과가 없습니다.",
     replay: "오류 메시지를 보려면:",
 
     waiting: "일감이 대기 중입니다.",
@@ -120,10 +122,10 @@ export const labJobWords = texts({
     retriedBefore: "이미 재시도한 적이 있는 작업이라, 이 중 일부는 그사이 성공했을 수 있습니다.",
     sameLimits: "한도를 넘은 일감은 또 넘을 가능성이 큽니다. 한도를 올리려면 대신 다음을 실행하세요:",
     intoFolder: "새 결과를 기존 결과 폴더에 넣으려면 대신 다음을 실행하세요:",
-    retryThere: "실패했거나 끝내지 못한 일감을 다시 실행하려면:",
     post: "재시도",
     cannotRetry: "브라우저에서는 이 작업을 재시도할 수 없습니다",
     privateRetry: "작업을 올린 컴퓨터에만 키가 있습니다. 그 컴퓨터에서 실행하세요:",
+    expiredRetry: "서버에 입력이 더 이상 남아 있지 않습니다. 작업을 올린 명령을 다시 실행하세요.",
     webAssemblyRetry: "WebAssembly 일감은 먼저 내 컴퓨터에서 측정합니다. 그 컴퓨터에서 실행하세요:",
     streamRetry:
       "일감을 보낸 프로그램만 그 결과를 쓸 수 있습니다. 프로그램을 다시 실행하세요. Snakemake는 빠진 단계만 다시 실행합니다.",

@@ -8,7 +8,7 @@ import { barriers } from "../lib/axe.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
-const SCRIPT = `read x; echo '${MARKUP}' $x >&2; case $x in exit) exit 3;; long) sleep 3600;; esac`;
+const SCRIPT = `read x; echo '${MARKUP}' $x >&2; case $x in exit) exit 3;; long) sleep 3600;; esac; echo done $x`;
 
 describeWithEngines("the web app of a lab with a scheduler", () => {
   const opened = new AsyncDisposableStack();
@@ -56,6 +56,18 @@ describeWithEngines("the web app of a lab with a scheduler", () => {
     expect(await stopButton(bobs).count()).to.equal(0);
   });
 
+  it("shows its user the causes, the timeline and a task's result, and nobody else", async () => {
+    await goTo(adas, `/job/${id}`);
+    const failure = adas.locator(".job-failures > li").filter({ hasText: /exit code 3 · elm/ });
+    await failure.getByText(`${MARKUP} exit`).waitFor();
+    await adas.getByRole("heading", { name: "Timeline" }).waitFor();
+    await goTo(adas, `/job/${id}?task=0`);
+    await adas.getByRole("dialog").getByText("done ok").waitFor();
+    await goTo(bobs, `/job/${id}?task=0`);
+    await bobs.getByRole("dialog").getByText("no result").waitFor();
+    expect(await bobs.getByText(/done ok|exit code 3/).count()).to.equal(0);
+  });
+
   it("lets the administrator stop it", async () => {
     await goTo(adas, `/job/${id}`);
     await stopButton(adas).waitFor();
@@ -64,7 +76,6 @@ describeWithEngines("the web app of a lab with a scheduler", () => {
     await admins.getByRole("heading", { name: "Stop this job of ada?" }).waitFor();
     await stopButton(admins).last().click();
     await adas.getByText("The job ended before all its tasks had run.").waitFor();
-    await adas.getByText(`conun job retry ${id.slice(0, 10)} --failed`).waitFor();
     expect([await barriers(adas), await adas.locator("main img").count()]).to.deep.equal([[], 0]);
   });
 
@@ -75,5 +86,15 @@ describeWithEngines("the web app of a lab with a scheduler", () => {
     await bobs.reload();
     await bobs.locator(".job-table > li").getByText("1 of 4 succeeded").waitFor();
     expect(await bobs.locator(".job-table > li").count()).to.equal(1);
+  });
+
+  it("lets its user retry the failed and unfinished tasks", async () => {
+    await adas.getByRole("button", { name: "Retry unfinished tasks" }).click();
+    await adas.getByText("limits: 1–3.").waitFor();
+    await adas.getByRole("button", { name: "Retry", exact: true }).click();
+    await adas.getByText(/0 of 3 succeeded · 1 failed \(exit code 3\) · 1 running/).waitFor();
+    const retry = /0x\w+/.exec(adas.url())[0];
+    expect(retry).not.to.equal(id);
+    expect((await ada.run(`conun job logs ${retry} 1`)).out).to.contain(`${MARKUP} long`);
   });
 });

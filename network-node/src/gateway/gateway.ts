@@ -194,7 +194,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     if (refusal) end(`401 Unauthorized\r\n${ACCESS_HEADER}: ${refusal}`);
     else if (!caller || !isScheduled) {
       if (!caller || !heads.take(request, socket, head, usage)) end("503 Service Unavailable");
-    } else if (request.headers[PROTOCOL_HEADER] !== String(PROTOCOL_VERSION)) {
+    } else if (protocolOf(request) !== String(PROTOCOL_VERSION)) {
       end(`426 Upgrade Required\r\n${PROTOCOL_HEADER}: ${PROTOCOL_VERSION}`);
     } else if (!scheduler?.accept(request, socket, head, caller)) end("403 Forbidden");
   };
@@ -217,6 +217,10 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
 
 const routeOf = (request: IncomingMessage): string =>
   placeOf(request)?.pathname.replace(/^(\/tls-[\w-]+)?(\/invite\/[\w-]+)?\/?/, "/") ?? "";
+
+/** A browser cannot set the headers of a WebSocket. */
+const protocolOf = (request: IncomingMessage): unknown =>
+  request.headers[PROTOCOL_HEADER] ?? placeOf(request)?.searchParams.get(PROTOCOL_HEADER);
 
 /** Others ask for an upgrade too, to HTTP/2, and are answered without one. */
 const isUpgradable = (request: IncomingMessage): boolean =>

@@ -123,6 +123,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       isPrivate: row.isPrivate === 1,
       isShared: row.isShared === 1,
       isBundled: row.isBundled === 1,
+      isMixed: row.isMixed === 1,
       isPaused: row.isPaused === 1,
       budget: row.budget === null ? undefined : row.budget - row.added,
       title,

@@ -11,6 +11,7 @@ export { whyUnclaimable } from "../requester/track/explain-task.ts";
 export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
+export { prepareScheduledRetry, readScheduledResult } from "../scheduler/from-browser.ts";
 export {
   countScheduledTasks,
   findScheduledJob,
@@ -33,12 +34,12 @@ export type { ReportedRun } from "../status/followed-jobs.ts";
 export { type JobReport, JobReports } from "../status/job-reports.ts";
 export { readStates } from "../status/job-states.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
+export { type Cause, LoggedRuns } from "../status/logged-runs.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
 export { Names, readNames } from "../status/names.ts";
 export { type StatusOptions, StatusReader } from "../status/reader.ts";
 export { describeReason } from "../status/reasons.ts";
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
-export type { Cause } from "../status/runs.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
 export type { TaskTally } from "../status/tally.ts";

@@ -29,6 +29,8 @@ export interface JobSummary {
   readonly isShared: boolean;
   /** Whether its tasks may be bundles of an executor's calls. */
   readonly isBundled: boolean;
+  /** Whether its tasks have programs of their own, as the steps of a workflow do. */
+  readonly isMixed: boolean;
   /** Whether it was cancelled for its budget, and goes on if that is raised. */
   readonly isPaused: boolean;
   /** The thread-microseconds that it began with. */

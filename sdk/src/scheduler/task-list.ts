@@ -58,3 +58,17 @@ export function readRetryPage(
 ): Promise<RetryPage> {
   return askScheduler(validator, { path: SCHEDULER_INPUTS_PATH }, { user, name, index }, signal);
 }
+
+/** The tasks of all pages. */
+export async function* readKeptTasks(
+  validator: string,
+  job: JobKey,
+  signal: AbortSignal,
+): AsyncGenerator<RetryPage["tasks"][number]> {
+  for (let next: number | undefined = 0; next !== undefined;) {
+    const { tasks }: RetryPage = await readRetryPage(validator, job, next, signal);
+    yield* tasks;
+    const last = tasks.at(-1);
+    next = last && last.index + 1;
+  }
+}

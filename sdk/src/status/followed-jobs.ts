@@ -13,10 +13,11 @@ import { isDone } from "../requester/track/progress.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
 import type { Storage } from "../storage/storage.ts";
 import { readStates } from "./job-states.ts";
+import type { TaskRun } from "./logged-runs.ts";
 import type { Names } from "./names.ts";
 import { READS_AT_ONCE } from "./open-jobs.ts";
 import { atServices } from "./own-services.ts";
-import { JobRuns, type TaskRun } from "./runs.ts";
+import { JobRuns } from "./runs.ts";
 
 /** Logs may arrive so long after their results. */
 const LATE_LOG_SECONDS = 60;

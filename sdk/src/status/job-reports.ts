@@ -14,9 +14,9 @@ import { listScheduledJobs } from "../scheduler/job-list.ts";
 import { Families } from "./families.ts";
 import { type Followed, FollowedJobs, type ReportedRun } from "./followed-jobs.ts";
 import { KnownPostings } from "./known-postings.ts";
+import type { TaskRun } from "./logged-runs.ts";
 import { Names } from "./names.ts";
 import { READS_AT_ONCE } from "./open-jobs.ts";
-import type { TaskRun } from "./runs.ts";
 import { type TalliedRuns, tallied } from "./tally.ts";
 import type { JobRole } from "./types.ts";
 

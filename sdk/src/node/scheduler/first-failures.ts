@@ -2,8 +2,8 @@
 import { FEW_TASKS } from "../../requester/plan/unmeasured.ts";
 import { LEAST_FAILURES, trialFailure } from "../../requester/submit/first-tasks.ts";
 import { hasFailed } from "../../requester/verify/comparison.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import { countScheduledTasks, findScheduledJob } from "../../scheduler/job-list.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 
 export class FirstFailures {
   readonly #validator: string;

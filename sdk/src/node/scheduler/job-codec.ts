@@ -1,12 +1,8 @@
-import { trapName, WASM_PAGE_BYTES } from "@conun/vm/internal";
+import { WASM_PAGE_BYTES } from "@conun/vm/internal";
 import { recordAccount } from "../../access/account-set-up.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
-import { failure } from "../../errors/failure.ts";
-import { isLost, undelivered } from "../../files/stored-output.ts";
-import type { LogWarnings } from "../../logs/warnings.ts";
-import { withDetails } from "../../requester/pools/details.ts";
-import type { StreamResult } from "../../requester/streams/types.ts";
+import { type DecodedResult, decodeResult } from "../../scheduler/decode-result.ts";
 import type { TaskResult } from "../../scheduler/messages.ts";
 import { keptUntil, type PayloadHead, Payloads, storageUrlOf } from "../../scheduler/payloads.ts";
 import { type InputParts, joinInput } from "../../scheduler/task-input.ts";
@@ -16,20 +12,6 @@ import type { Storage } from "../../storage/storage.ts";
 import { JobUploads } from "./job-uploads.ts";
 import { termsOf, type Work } from "./task-terms.ts";
 
-export interface ScheduledResult extends StreamResult {
-  /** The name of the machine that has computed it. */
-  readonly machine: string;
-  /** The thread-microseconds that it has cost. */
-  readonly micros: number;
-}
-
-interface DecodedResult {
-  readonly result: ScheduledResult;
-  readonly warnings?: LogWarnings | undefined;
-  /** Set for WebAssembly, whose runs must be identical. */
-  readonly isDeterministic?: true;
-}
-
 interface JobCodecParts {
   readonly client: Client;
   readonly validator: string;
@@ -38,11 +20,8 @@ interface JobCodecParts {
   readonly signal: AbortSignal;
 }
 
-type Ending = Pick<PayloadHead<"result">, "code" | "kind" | "steps">;
 type Sandbox = NonNullable<PayloadHead<"job">["sandbox"]>;
 
-/** A scheduler's machines are trusted to keep to each task's own disk limit. */
-const TRAITS = { isDeterministic: false, diskBytes: Number.POSITIVE_INFINITY } as const;
 const NOTHING = new Uint8Array(0);
 
 /** It takes long to load, and most jobs do not need it. */
@@ -95,44 +74,11 @@ export class JobCodec {
     return (await this.#open()).encode(head, bytes, this.#parts.signal, index);
   }
 
-  /**
-   * @param number The task's, as its user knows it.
-   * @throws ConunError `JOB_PRIVATE` if it is not encrypted for the task with this index; StorageError.
-   */
-  async decodeResult(
-    number: number,
-    { index, machine, micros, isCorrected }: TaskResult,
-    encoded: Uint8Array,
-  ): Promise<DecodedResult> {
+  /** As {@link decodeResult}. */
+  async decodeResult(number: number, result: TaskResult, encoded: Uint8Array): Promise<DecodedResult> {
     const { validator, signal } = this.#parts;
-    const resultWith = ({ kind, code, steps }: Ending, output: Uint8Array): ScheduledResult => {
-      const ending = { kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps: BigInt(steps) };
-      const text = (): string => new TextDecoder().decode(output);
-      return {
-        index: number,
-        ...ending,
-        output,
-        text,
-        check: isCorrected ? "corrected" : "unchecked",
-        machine,
-        micros,
-      };
-    };
-    try {
-      const { head, bytes, task = index } = await (await this.#open()).decode("result", encoded, signal);
-      if (task !== index) throw failure("JOB_PRIVATE", `The server has sent another task's result for task ${number}.`);
-      const { logBytes, resumed, warnings } = head;
-      if (logBytes === undefined) {
-        const source = { storage: this.storage, providers: [storageUrlOf(validator)] };
-        return { result: withDetails(resultWith(head, bytes), TRAITS, source), warnings };
-      }
-      const end = bytes.length - logBytes;
-      const details = { ...(logBytes > 0 && { log: bytes.subarray(end) }), ...(resumed && { resumed }) };
-      return { result: { ...resultWith(head, bytes.subarray(0, end)), ...details }, isDeterministic: true };
-    } catch (error) {
-      if (!isLost(error)) throw error;
-      return { result: undelivered(resultWith({ kind: "trapped", code: 0, steps: 0 }, NOTHING)) };
-    }
+    const source = { storage: this.storage, providers: [storageUrlOf(validator)] };
+    return decodeResult(number, result, encoded, { payloads: await this.#open(), source, signal });
   }
 
   async #open(): Promise<Payloads> {

@@ -25,6 +25,7 @@ import { StallTimeouts } from "../../requester/track/waiting.ts";
 import type { PoolVerdict } from "../../requester/verify/options.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import {
   fundScheduledJob,
   type JobSummary,
@@ -38,7 +39,6 @@ import { readTaskReport } from "../../scheduler/task-list.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { type CheckTally, withComparison } from "./check-options.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 import { explanationOf, noTransaction, progressOf, receiptOf, specOf, taskResultOf } from "./market-terms.ts";
 import { locateTask, readResults } from "./read-results.ts";
 import { replayTask } from "./replay-task.ts";
@@ -300,8 +300,6 @@ export class JobHandle extends OffMarketJob {
     const check = withComparison({ ...asked, wait, onTally }, this.#work?.options);
     const reading = { ...this.#access, signal, onWarning, check, feed: this.#work?.feed };
     try {
-      // The connection that has submitted the job makes this check itself.
-      if (!this.#work?.feed?.isUnread) await this.#work?.options.measured?.checkLongTask?.(signal);
       for await (const arrived of readResults(this.attempts, reading)) {
         const result = taskResultOf(arrived);
         yield options.stream === true || options.outputs === false ? result : await loadOutput(result, signal);

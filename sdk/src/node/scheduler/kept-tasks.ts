@@ -6,7 +6,7 @@ import type { JobSummary } from "../../scheduler/job-list.ts";
 import type { Resources } from "../../scheduler/messages.ts";
 import { type Decoded, Payloads, storageUrlOf } from "../../scheduler/payloads.ts";
 import { splitInput } from "../../scheduler/task-input.ts";
-import { type RetryPage, readRetryPage, readTaskReport } from "../../scheduler/task-list.ts";
+import { readKeptTasks, readRetryPage, readTaskReport } from "../../scheduler/task-list.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import { fetchProgram } from "../../storage/read/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
@@ -48,14 +48,15 @@ export class KeptTasks {
   /** By index. */
   async resources(): Promise<Map<number, Resources>> {
     const all = new Map<number, Resources>();
-    for await (const { index, resources } of this.#tasks()) all.set(index, resources);
+    for await (const { index, resources } of readKeptTasks(this.#validator, this.#job, this.#signal))
+      all.set(index, resources);
     return all;
   }
 
   /** The inputs of some tasks in the order of their indexes, each with its seed. */
   async *inputs(wanted: ReadonlySet<number>): AsyncGenerator<TaskInput> {
     let found = 0;
-    for await (const { index, input } of this.#tasks()) {
+    for await (const { index, input } of readKeptTasks(this.#validator, this.#job, this.#signal)) {
       if (!wanted.has(index)) continue;
       found++;
       yield parseInputRegion(await this.#regionOf(input));
@@ -96,14 +97,5 @@ export class KeptTasks {
       bytes,
     );
     return { payloads: new Payloads(this.#storage, cipher), description };
-  }
-
-  async *#tasks(): AsyncGenerator<RetryPage["tasks"][number]> {
-    for (let next: number | undefined = 0; next !== undefined;) {
-      const { tasks }: RetryPage = await readRetryPage(this.#validator, this.#job, next, this.#signal);
-      yield* tasks;
-      const last = tasks.at(-1);
-      next = last && last.index + 1;
-    }
   }
 }

@@ -1,8 +1,8 @@
 import { hasCode } from "../../errors/has-code.ts";
 import type { MapOptions } from "../../requester/options.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import type { JobSummary } from "../../scheduler/job-list.ts";
 import type { Checking } from "./check-options.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 import { ResultFeed } from "./result-feed.ts";
 import type { ResultReceiverParts } from "./result-receiver.ts";
 import { watchScheduledJob } from "./watch-job.ts";

@@ -7,11 +7,12 @@ import { loadingComparer } from "../../requester/pools/stored-results.ts";
 import { clockMask } from "../../requester/verify/clock-readings.ts";
 import { areIdentical, DEFAULT_TOLERANCE, hasFailed } from "../../requester/verify/comparison.ts";
 import { type Finding, reportFinding } from "../../scheduler/check-state.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import type { CheckNotice, Dispute } from "../../scheduler/messages.ts";
 import { readDisputedTask } from "../../scheduler/task-list.ts";
 import { CheckJob, type FinishedTask, type Repetition, type Run } from "./check-job.ts";
 import { type Checking, namesComparison, storedComparison, withComparison } from "./check-options.ts";
-import type { JobCodec, ScheduledResult } from "./job-codec.ts";
+import type { JobCodec } from "./job-codec.ts";
 import { taskResultOf } from "./market-terms.ts";
 
 export interface RefereeParts {

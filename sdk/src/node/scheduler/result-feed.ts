@@ -1,7 +1,7 @@
 import { addAbortListener } from "node:events";
 import { abortable } from "../../abort.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import type { Checking } from "./check-options.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 import type { ResultReceiverParts } from "./result-receiver.ts";
 
 /** Hands out results until the job ends or the signal aborts. The reader's checks are known once it begins. */

@@ -5,9 +5,9 @@ import { hasCode } from "../../errors/has-code.ts";
 import { exampleOf, LOG_WARNINGS, type LogWarnings } from "../../logs/warnings.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { warn } from "../../requester/request/accept.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import type { CheckNotice, TaskResult } from "../../scheduler/messages.ts";
 import { type Checking, type CheckTally, NO_CHECKS, requireChecking } from "./check-options.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 import { SpotChecks, type SpotChecksParts } from "./spot-checks.ts";
 
 export interface ResultReceiverParts {

@@ -3,12 +3,12 @@ import { failure } from "../../errors/failure.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { warn } from "../../requester/request/accept.ts";
 import { disputeId } from "../../scheduler/check-state.ts";
+import type { ScheduledResult } from "../../scheduler/decode-result.ts";
 import type { CheckNotice, Dispute } from "../../scheduler/messages.ts";
 import type { FinishedTask, Repetition, Run } from "./check-job.ts";
 import type { Checking, CheckTally } from "./check-options.ts";
 import { defaultSample, NO_SAMPLE, requestedSample, type Sample } from "./check-sample.ts";
 import { NO_REPETITION, UNREPRODUCIBLE, unverified, usedUnchecked, verdictOf } from "./check-verdict.ts";
-import type { ScheduledResult } from "./job-codec.ts";
 import { isComparable, Referee, type RefereeParts } from "./referee.ts";
 
 export interface SpotChecksParts extends RefereeParts {

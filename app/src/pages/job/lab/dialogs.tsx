@@ -4,6 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { go } from "../../../browser/place.ts";
 import { wholeNumber } from "../../../core/format.ts";
 import { causesOf, rangesText, tasksToRetry } from "../../../core/lab-job.ts";
+import type { ScheduledReport } from "../../../core/scheduled-job.ts";
 import { jobHandle } from "../../../data/job-handle.ts";
 import { retryTasks, stopJob } from "../../../data/lab-actions.ts";
 import { readReport } from "../../../data/lab-jobs.ts";
@@ -99,30 +100,62 @@ function inQuotaWords(error: unknown): never {
   throw isQuota ? Object.assign(new Error(t.noQuota), { hint: t.noQuotaHint }) : error;
 }
 
-/** Posts the retry, and opens its page. @throws Closed unless the reader confirms. */
-export async function confirmRetry(report: JobReport): Promise<void> {
-  const command = `conun job retry ${report.jobs[0].jobId.slice(0, 10)} --failed`;
-  const refusal = await refusalOf(report);
-  if (refusal !== undefined) {
-    return ask<void>((modal) => (
-      <Confirm {...modal} title={t.cannotRetry}>
-        {refusal === "stream" ? <p>{t.streamRetry}</p> : <Command text={t[`${refusal}Retry`]} command={command} />}
-      </Confirm>
-    ));
-  }
-  const tasks = tasksToRetry(report);
+type Refusal = "stream" | "private" | "webAssembly" | "expired";
+
+const retryCommand = (id: string): string => `conun job retry ${id.slice(0, 10)} --failed`;
+
+function refuseRetry(id: string, refusal: Refusal): Promise<void> {
+  return ask<void>((modal) => (
+    <Confirm {...modal} title={t.cannotRetry}>
+      {refusal === "stream" || refusal === "expired" ? (
+        <p>{t[`${refusal}Retry`]}</p>
+      ) : (
+        <Command text={t[`${refusal}Retry`]} command={retryCommand(id)} />
+      )}
+    </Confirm>
+  ));
+}
+
+interface Retry {
+  readonly tasks: readonly number[];
+  readonly isRepeated?: boolean;
+  /** @returns The new job's id. */
+  submit(): Promise<string>;
+}
+
+async function askForRetry(id: string, report: Pick<JobReport, "runs">, retry: Retry): Promise<void> {
+  const { tasks, isRepeated } = retry;
   const flags = causesOf(report).flatMap(([cause]) => FLAGS[cause] ?? []);
-  const run = (): Promise<string> => retryTasks(report, tasks).catch(inQuotaWords);
-  const id = await ask<string>((modal) => (
+  const run = (): Promise<string> => retry.submit().catch(inQuotaWords);
+  const posted = await ask<string>((modal) => (
     <Confirm
       {...modal}
       title={t.retryTitle(wholeNumber(tasks.length, language.value), tasks.length)}
       action={{ label: t.post, run }}
     >
       <p>{t.retryNote(rangesText(tasks, MOST_RANGES))}</p>
-      {report.children.some(({ role }) => role === "retry") ? <p class="notice stale">{t.retriedBefore}</p> : null}
-      <Command text={flags.length > 0 ? t.sameLimits : t.intoFolder} command={[command, ...flags].join(" ")} />
+      {isRepeated ? <p class="notice stale">{t.retriedBefore}</p> : null}
+      <Command text={flags.length > 0 ? t.sameLimits : t.intoFolder} command={[retryCommand(id), ...flags].join(" ")} />
     </Confirm>
   ));
-  go(`/job/${id}`);
+  go(`/job/${posted}`);
+}
+
+/** Posts the retry, and opens its page. @throws Closed unless the reader confirms. */
+export async function confirmRetry(report: JobReport): Promise<void> {
+  const [{ jobId }] = report.jobs;
+  const refusal = await refusalOf(report);
+  if (refusal !== undefined) return refuseRetry(jobId, refusal);
+  const tasks = tasksToRetry(report);
+  const isRepeated = report.children.some(({ role }) => role === "retry");
+  return askForRetry(jobId, report, { tasks, isRepeated, submit: () => retryTasks(report, tasks) });
+}
+
+/** As {@link confirmRetry}. */
+export async function confirmScheduledRetry(report: ScheduledReport): Promise<void> {
+  const { scheduled: job } = report;
+  if (job.isBundled || job.isMixed) return refuseRetry(job.name, "stream");
+  if (job.isPrivate) return refuseRetry(job.name, "private");
+  const retry = await (await import("../../../data/scheduled-payloads.ts")).prepareRetry(job);
+  return retry.tasks.length === 0 ? refuseRetry(job.name, "expired") : askForRetry(job.name, report, retry);
 }

@@ -56,7 +56,7 @@ export function LogEnd({ run }: { readonly run: ReportedRun }): JSX.Element {
 }
 
 interface FailuresProps {
-  readonly report: JobReport;
+  readonly report: Pick<JobReport, "isStream" | "runs">;
   readonly open: (task: number) => void;
 }
 

@@ -1,11 +1,11 @@
 import type { JobReport } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
-import { go, href, place } from "../../../browser/place.ts";
+import { href } from "../../../browser/place.ts";
 import { isJobId } from "../../../core/job.ts";
 import { isUnderWay, standingOf } from "../../../core/lab-job.ts";
 import type { PageParameters } from "../../../core/match.ts";
 import { jobsIn } from "../../../core/status.ts";
-import { useReport } from "../../../data/lab-jobs.ts";
+import { useReport, useTimedRuns } from "../../../data/lab-jobs.ts";
 import { useStatus } from "../../../data/status.ts";
 import { JobTable } from "../../../features/status/job-table.tsx";
 import { Logs } from "../../../features/status/logs.tsx";
@@ -19,6 +19,7 @@ import { labJobWords as t } from "../../../text/lab-job.ts";
 import { logWords } from "../../../text/logs.ts";
 import { roleWords } from "../../../text/status.ts";
 import { Actions } from "./actions.tsx";
+import { chosenTask } from "./chosen-task.ts";
 import { Failures } from "./failures.tsx";
 import { LabResults } from "./results.tsx";
 import { ScheduledJob } from "./scheduled.tsx";
@@ -53,9 +54,8 @@ function Body({ report, reload }: { readonly report: JobReport; readonly reload:
   const queued = status && jobsIn(status).find(({ jobId }) => jobId === id);
   // Until the queue is known, a stream may get further tasks.
   const standing = standingOf(report, status === undefined || queued !== undefined);
-  const { path, query } = place.value;
-  const task = /^\d+$/.test(query.get("task") ?? "") ? Number(query.get("task")) : total;
-  const open = (chosen: number): void => go(path, { task: String(chosen) }, true);
+  const { task, open, close } = chosenTask(total);
+  const runs = useTimedRuns(report);
   const related = children.slice(-MOST_RELATED).map(({ state }) => state.jobId);
   return (
     <Page
@@ -71,14 +71,14 @@ function Body({ report, reload }: { readonly report: JobReport; readonly reload:
           <JobTable ids={related} />
         </Section>
       )}
-      <LabTimeline report={report} open={open} />
+      <LabTimeline report={report} runs={runs} open={open} />
       {isStream ? null : (
         <Section title={logWords.logs}>
           <Logs id={id} />
         </Section>
       )}
       {isStream || isPrivate ? null : <LabResults id={id} open={open} />}
-      {task < total ? <TaskView report={report} task={task} open={open} close={() => go(path, {}, true)} /> : null}
+      {task === undefined ? null : <TaskView {...{ report, task, open, close }} />}
     </Page>
   );
 }

@@ -1,9 +1,9 @@
-import { hasEnded, type JobSummary } from "@conun/sdk/internal/status";
+import { hasEnded } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
 import { standingOf } from "../../../core/lab-job.ts";
 import type { ScheduledReport } from "../../../core/scheduled-job.ts";
 import { hoursText, jobsIn } from "../../../core/status.ts";
-import { useViewer } from "../../../data/lab-jobs.ts";
+import { useScheduledRuns, useViewer } from "../../../data/lab-jobs.ts";
 import { useStatus } from "../../../data/status.ts";
 import { Logs } from "../../../features/status/logs.tsx";
 import { TaskProgress } from "../../../features/status/progress.tsx";
@@ -15,27 +15,40 @@ import { labJobWords as t } from "../../../text/lab-job.ts";
 import { language } from "../../../text/language.ts";
 import { logWords } from "../../../text/logs.ts";
 import { Act } from "../../../wallet/act.tsx";
+import { chosenTask } from "./chosen-task.ts";
+import { Failures } from "./failures.tsx";
+import { ScheduledTask } from "./scheduled-task.tsx";
 import { Command, headline } from "./summary.tsx";
+import { LabTimeline } from "./timeline.tsx";
 import "../job.css";
 
 const MICROS_PER_HOUR = 3_600e6;
-
-function Stop({ job, reload }: { readonly job: JobSummary; readonly reload: () => void }): JSX.Element | null {
-  const viewer = useViewer();
-  // Another site could lay its own page over the button.
-  if (window.top !== window || hasEnded(job) || !(job.isOwn || viewer?.isAdministrator)) return null;
-  const stop = async (): Promise<void> => (await import("./dialogs.tsx")).confirmScheduledStop(job);
-  return <Act kind="button quiet small" label={t.stop} run={stop} done={reload} />;
-}
 
 interface ScheduledProps {
   readonly report: ScheduledReport;
   readonly reload: () => void;
 }
 
+const dialogs = () => import("./dialogs.tsx");
+
+/** A job's user can stop and retry it. The administrator can stop anybody's. */
+function Actions({ report, reload }: ScheduledProps): JSX.Element | null {
+  const { scheduled: job, tally } = report;
+  const viewer = useViewer();
+  // Another site could lay its own page over the buttons.
+  if (window.top !== window || !(job.isOwn || viewer?.isAdministrator)) return null;
+  const stop = async (): Promise<void> => (await dialogs()).confirmScheduledStop(job);
+  const retry = async (): Promise<void> => (await dialogs()).confirmScheduledRetry(report);
+  if (!hasEnded(job)) return <Act kind="button quiet small" label={t.stop} run={stop} done={reload} />;
+  if (!job.isOwn || tally.succeeded === report.total) return null;
+  return <Act kind="button small" label={tally.unrun > 0 ? t.retryRest : t.retry} run={retry} done={reload} />;
+}
+
 /** A job of the lab's scheduler. */
-export function ScheduledJob({ report, reload }: ScheduledProps): JSX.Element {
-  const { scheduled: job, user, postedAt, tally } = report;
+export function ScheduledJob({ report: counted, reload }: ScheduledProps): JSX.Element {
+  const report = { ...counted, runs: useScheduledRuns(counted) };
+  const { scheduled: job, user, postedAt, tally, runs } = report;
+  const { task, open, close } = chosenTask(report.total);
   const id = job.name.slice(0, 10);
   const status = useStatus().known.value.data;
   const queued = status && jobsIn(status).find(({ jobId }) => jobId === job.name);
@@ -47,7 +60,7 @@ export function ScheduledJob({ report, reload }: ScheduledProps): JSX.Element {
     </>
   );
   return (
-    <Page title={titleOf(report)} lead={lead} actions={<Stop job={job} reload={reload} />}>
+    <Page title={titleOf(report)} lead={lead} actions={<Actions report={report} reload={reload} />}>
       <div class="job-summary">
         <p class="job-state" role="status" data-failed={standing === "failed"}>
           {headline(report, standing)}
@@ -59,14 +72,14 @@ export function ScheduledJob({ report, reload }: ScheduledProps): JSX.Element {
         {tally.finished === 0 ? null : <p class="note job-command">{t.encrypted}</p>}
         {report.isStopped && tally.unrun + tally.running > 0 ? <p class="note job-command">{t.wasStopped}</p> : null}
         {mayFetch && job.results > 0 ? <Command text={t.fetch} command={`conun job get ${id}`} /> : null}
-        {mayFetch && hasEnded(job) && tally.failed + tally.unrun > 0 ? (
-          <Command text={t.retryThere} command={`conun job retry ${id} --failed`} />
-        ) : null}
       </div>
       {tally.waiting > 0 ? <Reasons of={queued?.waitingFor ?? []} /> : null}
+      <Failures report={{ runs, isStream: false }} open={open} />
+      <LabTimeline report={report} runs={runs} open={open} />
       <Section title={logWords.logs}>
         <Logs id={job.name} />
       </Section>
+      {task === undefined ? null : <ScheduledTask {...{ report, task, open, close }} />}
     </Page>
   );
 }

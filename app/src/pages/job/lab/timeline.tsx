@@ -1,10 +1,9 @@
-import type { JobReport } from "@conun/sdk/internal/status";
+import type { JobReport, ReportedRun } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { numberOf } from "../../../core/format.ts";
 import { isInstant, timelineOfRuns } from "../../../core/lab-job.ts";
 import type { Bar } from "../../../core/timeline.ts";
-import { useTimedRuns } from "../../../data/lab-jobs.ts";
 import { now } from "../../../data/now.ts";
 import { causeText } from "../../../features/status/progress.tsx";
 import { Section } from "../../../parts/page.tsx";
@@ -14,13 +13,14 @@ import { timelineWords } from "../../../text/timeline.ts";
 import { Chart } from "../timeline.tsx";
 
 interface TimelineProps {
-  readonly report: JobReport;
+  readonly report: Pick<JobReport, "postedAt" | "tally">;
+  /** With their times. */
+  readonly runs: readonly ReportedRun[] | undefined;
   readonly open: (task: number) => void;
 }
 
 /** Which machine ran which task when. */
-export function LabTimeline({ report, open }: TimelineProps): JSX.Element | null {
-  const runs = useTimedRuns(report);
+export function LabTimeline({ report, runs, open }: TimelineProps): JSX.Element | null {
   const clock = report.tally.running > 0 ? now.value : 0;
   const timeline = useMemo(() => timelineOfRuns(runs ?? [], report.postedAt, clock), [runs, clock]);
   if (runs === undefined || timeline.rows.length === 0) return null;

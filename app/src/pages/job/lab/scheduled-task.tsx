@@ -1,0 +1,53 @@
+import type { JobSummary } from "@conun/sdk/internal/status";
+import type { JSX } from "preact";
+import { numberOf } from "../../../core/format.ts";
+import { outputOf } from "../../../core/outputs.ts";
+import type { ScheduledReport } from "../../../core/scheduled-job.ts";
+import { useQuery } from "../../../data/query.ts";
+import { Logs } from "../../../features/status/logs.tsx";
+import { Answer } from "../../../parts/answer.tsx";
+import { labJobWords as t } from "../../../text/lab-job.ts";
+import { logWords } from "../../../text/logs.ts";
+import { Large } from "../large.tsx";
+import { TaskFrame } from "../task.tsx";
+import { RunFacts } from "./failures.tsx";
+import "../job.css";
+
+function Result({ job, task }: { readonly job: JobSummary; readonly task: number }): JSX.Element {
+  const result = useQuery(`scheduled result ${job.name} ${task}`, async (signal) => {
+    const found = await (await import("../../../data/scheduled-payloads.ts")).readResult(job, task, signal);
+    return found === undefined ? null : outputOf({ ...found, final: true });
+  });
+  return (
+    <Answer of={result} lines={8}>
+      {(output) => (output === null ? <p class="note">{t.notKept}</p> : <Large output={output} />)}
+    </Answer>
+  );
+}
+
+interface TaskProps {
+  readonly report: ScheduledReport;
+  readonly task: number;
+  readonly open: (task: number) => void;
+  readonly close: () => void;
+}
+
+/** One task of a scheduler's job above the page: how it has ended, its result and its log. */
+export function ScheduledTask({ report: { scheduled: job, runs, total }, task, open, close }: TaskProps): JSX.Element {
+  const run = runs.find((one) => one.task === task && one.counts);
+  // The results of an executor's bundles and of a workflow's steps mean something only to the program that sent them.
+  const showsResult = run !== undefined && job.stored !== undefined && !job.isBundled && !job.isMixed;
+  return (
+    <TaskFrame
+      {...{ task, total, open, close }}
+      title={logWords.task(numberOf(task))}
+      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} isNamed={false} />}
+    >
+      <div class="job-task">
+        {showsResult ? <Result job={job} task={task} /> : null}
+        <h3>{logWords.logs}</h3>
+        <Logs id={job.name} task={task} />
+      </div>
+    </TaskFrame>
+  );
+}
