@@ -119,6 +119,7 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     writeFileSync(join(ada.folder, "age.wasm"), LATE_YEAR);
     expect(await ada.refused(`conun job map age.wasm ${lines("age", [1])}`)).to.contain("another year");
     expect(globSync("age-out/*.out", { cwd: ada.folder })).to.deep.equal([]);
+    expect(await ada.refused(`conun job map age.wasm ${lines("later", [2])} --no-wait`)).to.contain("another year");
   });
 
   it("runs Python's functions in the sandbox", async () => {

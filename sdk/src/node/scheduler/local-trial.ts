@@ -4,7 +4,7 @@ import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement } from "../../requester/local/measure.ts";
 import { runtimeOf } from "../../requester/local/runtime.ts";
 import type { MapOptions } from "../../requester/options.ts";
-import { checkCutTask, withDateCheck } from "../../requester/plan/date-check.ts";
+import { cutTaskCheck, withDateCheck } from "../../requester/plan/date-check.ts";
 import { LOOKED_AT, lookAt } from "../../requester/plan/estimate.ts";
 import { peekInputs, type TaskInputs } from "../../requester/plan/inputs.ts";
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
@@ -41,13 +41,7 @@ export async function runTrial(
       return measured && { seed, ...measured };
     }
     const cut = { runtime, task: unfinished.tasks[0], steps: DATE_CHECK_STEPS };
-    let hasPassed = false;
-    const checkLongTask = async (signal: AbortSignal): Promise<void> => {
-      if (!hasPassed) await checkCutTask(measuring, program, { ...options, signal }, cut);
-      signal.throwIfAborted();
-      hasPassed = true;
-    };
-    return { seed, ...unfinished.soFar, checkLongTask };
+    return { seed, ...unfinished.soFar, checkLongTask: cutTaskCheck(measuring, program, options, cut) };
   } finally {
     checked.stop();
   }

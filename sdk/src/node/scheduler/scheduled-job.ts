@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { inputRegion, type TaskInput, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
-import { hasCode } from "../../errors/has-code.ts";
 import { holdFiles } from "../../files/holds.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../../requester/options.ts";
@@ -72,6 +71,7 @@ export class ScheduledJob {
   readonly #receiver: ResultReceiver;
   readonly #resources: Resources;
   readonly #seed: JobSeed;
+  readonly #dateCheck: Promise<void> | undefined;
   readonly #cancelled = new AbortController();
   readonly #ended = Promise.withResolvers<void>();
   readonly #sealed = Promise.withResolvers<void>();
@@ -100,14 +100,12 @@ export class ScheduledJob {
     this.id = id;
     this.#parts = parts;
     this.#codec = new JobCodec(job);
-    const dateCheck = options.measured
-      ?.checkLongTask?.(signal)
-      .catch((error: unknown) => (hasCode(error, "PROGRAM_REFUSED") ? cancel(error) : this.#leave(error)));
+    this.#dateCheck = options.measured?.checkLongTask?.(signal).catch(cancel);
     this.#receiver = new ResultReceiver({
       ...parts,
       ...job,
       codec: this.#codec,
-      check: Promise.all([check, dateCheck]).then(([given]) => withComparison(given, options)),
+      check: Promise.all([check, this.#dateCheck]).then(([given]) => withComparison(given, options)),
       count: () => this.#count,
       abort: (reason) => this.#leave(reason),
       onUnverified: cancel,
@@ -200,8 +198,9 @@ export class ScheduledJob {
     });
   }
 
-  /** No further task comes. */
+  /** No further task comes. The server hears that only after the date check, because later readers do not make one. */
   end(): void {
+    this.#inTurn(() => this.#dateCheck);
     this.#inTurn((session) => session.end());
   }
 

@@ -41,16 +41,23 @@ export function withDateCheck(
   return program === undefined ? measurer : new DateCheck(measurer, program, options, runtime, erasAt(now));
 }
 
-/** The same check for a task that the measurer has cut off. It passes if the task does not end within these steps either. */
-export async function checkCutTask(
+/**
+ * The same check for a task that the measurer has cut off. It passes if the task does not end within these steps either.
+ *
+ * @returns Undefined if the program needs no check.
+ */
+export function cutTaskCheck(
   measurer: Measurer,
   loaded: LoadedProgram,
   options: EstimateOptions,
   { runtime, task, steps }: { readonly runtime: TaskRuntime; readonly task: SizedTask; readonly steps: bigint },
-): Promise<void> {
+): Measurement["checkLongTask"] {
   const program = programToCheck(loaded, options);
-  if (program !== undefined)
-    await new DateCheck(measurer, program, options, runtime, erasAt(Date.now())).cut(task, steps);
+  if (program === undefined) return undefined;
+  return async (signal) => {
+    await new DateCheck(measurer, program, { ...options, signal }, runtime, erasAt(Date.now())).cut(task, steps);
+    signal.throwIfAborted();
+  };
 }
 
 function programToCheck({ bytes, name, pinned }: LoadedProgram, { trial }: EstimateOptions): PinnedProgram | undefined {

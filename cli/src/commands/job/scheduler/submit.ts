@@ -28,6 +28,9 @@ import { keyedFor } from "./key.ts";
 import { planText } from "./plan.ts";
 import { type Follower, type ResultSource, watched } from "./source.ts";
 
+const CHECKING_DATE =
+  "the tasks are starting; stay connected for up to five minutes, while this computer checks that their results do not depend on the date";
+
 export interface Submission extends ResultSource {
   /** In place of `follow`: returns once the server has all tasks. */
   store(context: Context): Promise<void>;
@@ -134,12 +137,13 @@ function submission(
       context.out.note(`job ${shortId(id)}`);
       onStored?.();
     };
+    if (measured?.checkLongTask !== undefined) context.out.note(CHECKING_DATE);
     job.stored().then(announce, () => undefined);
     return job;
   };
   const explain = (context: Context, error: unknown): unknown =>
     context.signal.aborted && job?.isDetached === false && !hasCode(error, "TIMED_OUT")
-      ? cliError("INTERRUPTED", "Interrupted before the lab had all tasks, so the job was cancelled.")
+      ? cliError("INTERRUPTED", "Interrupted before the job could go on by itself, so it was cancelled.")
       : error;
   return {
     ...{ id, names, tasks: inputs.count, isPrivate: options.private === true },
