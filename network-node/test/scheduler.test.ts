@@ -1,8 +1,12 @@
 import { hash } from "node:crypto";
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { WITHDRAWN } from "@conun/sdk/internal/scheduler";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { volume } from "../../test/lib/volume.ts";
+import { Database } from "../src/scheduler/database.ts";
 import { rootOf } from "../src/scheduler/result-tree.ts";
 import { HOUR_MICROS, outputOf, SimulatedLab } from "./lib/scheduler-lab.ts";
 
@@ -248,6 +252,28 @@ describe("a lab's scheduler", () => {
       restored.run(300);
       expect(job.outcome.refusal).to.include("restored from a backup");
     });
+
+    for (const awayMs of [0, 60_000]) {
+      it(`gives each result once to a client that returns ${awayMs} ms after a backup was restored`, () => {
+        using folder = mkdtempDisposableSync(join(tmpdir(), "conun-"));
+        const backup = join(folder.path, "backup.db");
+        const lab = labOf(2);
+        const job = lab.addJob("ada").submit(1, 1).submit(1, 5_000).submit(1, 9_000).finish();
+        lab.run(2_000);
+        lab.database.copyTo(backup);
+        lab.runUntil(() => job.results.length === 2);
+        lab.run(3_000);
+        // The restored server gets the last task's result first, and gives it the position of the one that it has lost.
+        using restored = new Database(backup);
+        Object.assign(lab, { database: restored }).restart();
+        job.isOffline = true;
+        lab.run(awayMs);
+        job.isOffline = false;
+        lab.runUntil(() => job.outcome);
+        expect([job.results.map(({ index }) => index), job.outcome]).to.deep.equal([[0, 1, 2], { isCancelled: false }]);
+        expect(restored.get("SELECT fetched FROM jobs").fetched).to.equal(3);
+      });
+    }
   });
 
   describe("with a job that others read or stop", () => {

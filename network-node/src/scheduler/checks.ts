@@ -1,7 +1,7 @@
 // The server's part of spot checks: docs/design/scheduler.md. Clients compare the runs, because it cannot read them.
 import { disputeId, type Finding, type RepeatSettings } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
-import type { StoredResult, TaskRow, TaskSettings } from "./table.ts";
+import type { StoredResult, TaskSettings } from "./table.ts";
 
 /** The job whose tasks a job of checks repeats. Undefined for any other job. */
 export function checkedJobOf(cluster: Cluster, { row }: Job): Job | undefined {
@@ -13,12 +13,14 @@ export function checkedJobOf(cluster: Cluster, { row }: Job): Job | undefined {
 export function repetitionOf(
   { table }: Cluster,
   checked: Job,
-  { position, avoid, replaces }: RepeatSettings,
+  { position, task, avoid, replaces }: RepeatSettings,
 ): [task: TaskSettings, input: Uint8Array] | undefined {
   const id = table.keptInputs.taskAt(checked.row.id, position);
-  if (id === undefined) return undefined;
+  const row = id === undefined ? undefined : table.task(id);
+  // After a backup was restored, another task may have that position.
+  if (row?.index !== task) return undefined;
   const placement = { avoid: [...avoid, ...checked.checkState.faulty], replaces: replaces ? position : null };
-  return [{ ...(table.task(id) as TaskRow), ...placement }, table.input(id)];
+  return [{ ...row, ...placement }, table.input(row.id)];
 }
 
 /** Puts a result in the place of one of the checked job, unless that output was deleted. */

@@ -167,13 +167,15 @@ export class Clients {
   #attach(peer: Peer, stored: JobRow, { accepted, fetched }: Pick<Message<"open">, "accepted" | "fetched">): Refusal {
     const job = this.#cluster.load(stored);
     const { row } = job;
-    if (accepted > row.tasks || fetched > row.results) return LOST;
-    const first = Math.max(fetched, row.freed);
+    if (accepted > row.tasks) return LOST;
+    // A table from a backup may have other results after those that it knows to be fetched, so these are sent again.
+    const first = Math.max(Math.min(fetched, row.fetched), row.freed);
     this.#detach(peer, row.name);
     job.watchers.set(peer, { accepted, isSealed: false, results: first, confirmed: first, obstacle: null });
     row.unwatchedSince = null;
     this.#opened.getOrInsertComputed(peer, () => new Map()).set(row.name, job);
-    return this.#confirm(peer, job, fetched);
+    this.#cluster.changedJobs.add(job);
+    return undefined;
   }
 
   #confirm(peer: Peer, job: Job, count: number): Refusal {

@@ -61,9 +61,12 @@ export class JobSession {
   #submitted: number;
   /** It can exceed `#submitted`, if an earlier session ended before it had heard of all that the server stored. */
   #accepted: number;
+  /** The position after that of the last result. */
   #fetched: number;
-  /** How many results it has missed, because the server had deleted them. */
-  #missed = 0;
+  /** The tasks whose results it has had: all below the number, and those in the set. */
+  readonly #had = { below: 0, others: new Set<number>() };
+  /** What `onResult` has last returned. */
+  #taking: unknown;
   #ending: ClientMessage | undefined;
   #isOver = false;
   #send: Send<ClientMessage> | undefined;
@@ -176,26 +179,34 @@ export class JobSession {
 
   #outcomeOf(message: Extract<ToClient, { type: "ended" | "refused" }>): JobOutcome {
     if (message.type === "refused") return { refusal: message.message, code: message.code };
-    const missed = this.#missed + message.results - this.#fetched;
+    const missed = message.results - (this.#options.fetched ?? 0) - this.#had.below - this.#had.others.size;
     if (message.isPaused)
       return { refusal: "The job has used up its budget, and is paused.", code: "RUN_OUT_OF_BUDGET" };
     if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
     const { isCancelled, isByAdministrator } = message;
-    if (missed === 0) return { isCancelled, ...(isByAdministrator && { isByAdministrator }) };
+    if (missed <= 0) return { isCancelled, ...(isByAdministrator && { isByAdministrator }) };
     const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched or freed earlier.`;
     return { refusal, code: "JOB_UNKNOWN" };
   }
 
   #take(result: Extract<ToClient, { type: "result" }>, output: Uint8Array): void {
     this.#withdrawn.delete(result.index);
-    const taking = this.#options.onResult(result, output);
-    this.#missed += result.position - this.#fetched;
+    if (this.#isFirst(result)) this.#taking = this.#options.onResult(result, output);
     const count = result.position + 1;
     this.#fetched = count;
     const confirm = (): void => {
       if (result.needsReply) this.#send?.({ type: "fetched", job: result.job, count });
     };
-    if (taking instanceof Promise) taking.then(confirm, () => undefined);
+    if (this.#taking instanceof Promise) this.#taking.then(confirm, () => undefined);
     else confirm();
+  }
+
+  /** A new connection repeats the results that were not confirmed. A restored server may give them other positions. */
+  #isFirst({ index, position }: TaskResult): boolean {
+    const had = this.#had;
+    if (position < (this.#options.fetched ?? 0) || index < had.below || had.others.has(index)) return false;
+    had.others.add(index);
+    while (had.others.delete(had.below)) had.below++;
+    return true;
   }
 }

@@ -46,7 +46,8 @@ const resourcesSchema = offerSchema.extend({
 });
 export const machineNameSchema = z.string().max(SCHEDULER_LIMITS.titleLength);
 const repeatSchema = z.object({
-  /** That of the task's result in the checked job. */
+  /** The task's index in the checked job, and the position of its result. */
+  task: count,
   position: count,
   /** The machines that must not run it, besides the faulty ones. */
   avoid: z.array(machineNameSchema).max(2),

@@ -53,10 +53,13 @@ export class CheckJob implements AsyncDisposable {
   }
 
   /** @returns Undefined if no machine takes the task now, if the quota or the budget is used up, or if this job ends first. */
-  async repeat(task: FinishedTask, settings: Omit<RepeatSettings, "position">): Promise<Repetition | undefined> {
+  async repeat(
+    task: FinishedTask,
+    settings: Omit<RepeatSettings, "position" | "task">,
+  ): Promise<Repetition | undefined> {
     if (this.#isOver) return undefined;
     this.#link ??= new SchedulerLink(this.#validator, this.#session, failOnLostLink(this.#end));
-    const index = this.#session.repeat({ ...settings, position: task.received.position });
+    const index = this.#session.repeat({ ...settings, position: task.received.position, task: task.received.index });
     const run = await new Promise<Omit<Run, "number"> | undefined>((resolve) => this.#waiting.set(index, resolve));
     if (run === undefined) return undefined;
     const { code, machine } = run.received;
