@@ -37,7 +37,8 @@ export function sharingRows({ signal }: BenchContext): Promise<Row[]> {
     const { lab } = staffed;
     const one = await lab.user("one");
     const three = await lab.user("three");
-    const posting = [one, three, three, three].map((user, at) =>
+    const users = [one, three, three, three];
+    const posting = users.map((user, at) =>
       post(staffed, user, `${WRITE_TIME}; sleep ${CASE.seconds}; echo ${at}`, CASE.tasks),
     );
     const jobs = await Promise.all(posting);
@@ -45,8 +46,8 @@ export function sharingRows({ signal }: BenchContext): Promise<Row[]> {
     await sleep(WINDOW_MS, undefined, { signal });
     const delay = await logDelay(staffed, signal);
     const started: number[] = [];
-    for (const job of jobs) {
-      const { out } = await one.run(`conun job logs ${job}`);
+    for (const [at, user] of users.entries()) {
+      const { out } = await user.run(`conun job logs ${jobs[at]}`);
       started.push(timesIn(out).filter((ms) => ms >= from && ms < from + WINDOW_MS).length);
     }
     const [own = 0, ...others] = started;
