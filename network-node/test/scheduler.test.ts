@@ -276,6 +276,33 @@ describe("a lab's scheduler", () => {
     }
   });
 
+  describe("with spot checks of long tasks in a full lab", () => {
+    /** @returns The rounds of 20 s that 40 tasks take on eight threads, and how many of three checks have ended by then. */
+    function run(memoryMib) {
+      const lab = new SimulatedLab();
+      for (const _ of [1, 2]) lab.addMachine(4, memoryMib, 0, 1);
+      const job = lab.addJob("ada").submit(40, 20_000).finish();
+      const began = lab.now;
+      lab.run(1_000);
+      const checks = lab.addJob("ada", "checks", { checks: job.name });
+      for (const results of [8, 16, 24]) {
+        lab.runUntil(() => job.results.length >= results);
+        const { index, position, machine } = job.results.at(-1);
+        checks.session.repeat({ task: index, position, avoid: [machine], replaces: false });
+      }
+      lab.runUntil(() => job.outcome);
+      return [Math.floor((lab.now - began) / 20_000), checks.results.length];
+    }
+
+    it("runs them in the background, so that the job takes no further round", () => {
+      expect(run(5)).to.deep.equal([5, 3]);
+    });
+
+    it("gives them ordinary threads if no memory is left for a further task", () => {
+      expect(run(4)).to.deep.equal([6, 3]);
+    });
+  });
+
   describe("with a job that others read or stop", () => {
     it("gives its results again to its user and the administrator alone, for two weeks after they were fetched", () => {
       const lab = labOf(1);

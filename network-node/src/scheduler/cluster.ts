@@ -2,6 +2,7 @@ import {
   billedThreadsOf,
   type CheckState,
   hasEnded,
+  type MachineOffer,
   NO_OFFER,
   type Obstacle,
   type Offer,
@@ -99,6 +100,8 @@ export interface Attempt {
   readonly startedAt: number;
   /** The parts of its task's resources that it takes. */
   parts: number;
+  /** Whether it takes its machine's background threads, which are not among the `used` ones. */
+  isBackground?: boolean;
   /** Its running time, as its machine has last reported it. */
   micros: number;
 }
@@ -112,7 +115,7 @@ export interface Machine {
   readonly jobs: Set<number>;
   /** The parts of threads, mebibytes and GPUs that its attempts take. */
   readonly used: Record<keyof Offer, number>;
-  offer: Offer;
+  offer: MachineOffer;
   peer: Peer | undefined;
   heardAt: number;
   /** It gets no tasks until then, because it has failed to run one. */
@@ -226,7 +229,9 @@ export class Cluster {
     attempt.parts = parts;
     if (parts > 0 && parts < PARTS) machine.short.add(attempt);
     else machine.short.delete(attempt);
-    for (const resource of RESOURCES) machine.used[resource] += added * task[resource];
+    for (const resource of RESOURCES) {
+      if (resource !== "threads" || !attempt.isBackground) machine.used[resource] += added * task[resource];
+    }
     share.add(added * billedThreadsOf(task), this.now);
     account.share.add(added * billedThreadsOf(task), this.now);
   }

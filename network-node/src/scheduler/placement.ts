@@ -1,5 +1,6 @@
 // Decides which task gets a free thread, and on which machine.
 import { type Obstacle, type Offer, RESOURCES } from "@conun/sdk/internal/scheduler";
+import { checkedJobOf } from "./checks.ts";
 import {
   type Attempt,
   type Cluster,
@@ -82,10 +83,15 @@ function roomiest(machines: Iterable<Machine>, job: Job, task: TaskRow): Machine
 const firstInLine = (jobs: ReadonlySet<Job>): Job =>
   jobs.values().reduce((a, b) => ((a.account.share.compare(b.account.share) || a.share.compare(b.share)) > 0 ? b : a));
 
-function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number): void {
+function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number, isBackground?: true): void {
   const { id, job, index, threads, memoryMib, gpus, seconds } = task;
   if (!cluster.apply(task, { type: "assign", machine: machine.name })) return;
-  cluster.setParts(machine, machine.attempts.get(id) as Attempt, parts);
+  const attempt = machine.attempts.get(id) as Attempt;
+  if (isBackground) {
+    cluster.setParts(machine, attempt, 0);
+    attempt.isBackground = true;
+  }
+  cluster.setParts(machine, attempt, parts);
   const { user, name, isPrivate } = cluster.jobOf(task).row;
   const { peer, jobs } = machine;
   const { table } = cluster;
@@ -95,7 +101,7 @@ function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number
   const isRepeated = task.state.starts > 1;
   cluster.send(
     peer,
-    { type: "run", task: id, job, index, threads, memoryMib, gpus, seconds, isRepeated },
+    { type: "run", task: id, job, index, threads, memoryMib, gpus, seconds, isRepeated, isBackground },
     table.input(id),
   );
 }
@@ -118,6 +124,25 @@ function useReservations(cluster: Cluster): Machine[] {
   return [...machines];
 }
 
+function hasBackgroundRoom(machine: Machine, task: TaskRow): boolean {
+  const { attempts, offer } = machine;
+  const taken = attempts.values().reduce((sum, one) => sum + (one.isBackground ? one.task.threads : 0), 0);
+  const hasRest = Math.min(roomIn(machine, task, "memoryMib"), roomIn(machine, task, "gpus")) >= PARTS;
+  return hasRest && taken + task.threads <= (offer.backgroundThreads ?? 0);
+}
+
+/** In a full lab, a few checks on ordinary threads could make a job longer by a whole round of its tasks. */
+function startBackgroundChecks(cluster: Cluster, job: Job): void {
+  // Only containers reserve memory, and only they can be slowed down.
+  for (let task = job.next; task?.replaces === null && task.memoryMib > 0; task = job.next) {
+    if (!isWithinQuotas(job, task) || (checkedJobOf(cluster, job)?.usualMs ?? 0) <= SHORT_MS) return;
+    const machines = usableMachines(cluster).filter((one) => hasBackgroundRoom(one, task));
+    const machine = roomiest(machines, job, task);
+    if (machine === undefined) return;
+    assign(cluster, task, machine, PARTS, true);
+  }
+}
+
 /** The jobs whose next task is within its user's quotas, and suits one of its machines. */
 function startable(jobs: Iterable<Job>, machinesFor: (task: TaskRow) => ReadonlySet<Machine>): Set<Job> {
   const canStart = (job: Job): boolean => {
@@ -135,6 +160,7 @@ function startable(jobs: Iterable<Job>, machinesFor: (task: TaskRow) => Readonly
 
 /** Gives each free thread to the user who has least, and among their jobs to the one that has least. */
 export function dispatch(cluster: Cluster): void {
+  for (const job of cluster.jobs.values()) if (job.row.checks !== null) startBackgroundChecks(cluster, job);
   const hasRoom = (machine: Machine): boolean => freeOn(machine, "threads") > 0;
   const available = new Set(useReservations(cluster).filter(hasRoom));
   /** A job waits for their GPUs. That may take hours, so they stay open to tasks without GPUs. */

@@ -39,8 +39,9 @@ class Machine {
       this.running.add(running);
       const { index, isRepeated } = task;
       this.lab.starts.push({ job, index, isRepeated, machine: this.identity.name, at: this.lab.now });
+      const needsOf = (one) => (one.isBackground ? { ...one, threads: 0, backgroundThreads: one.threads } : one);
       for (const [resource, offered] of Object.entries(this.offer)) {
-        const used = [...this.running].reduce((sum, one) => sum + one[resource], 0);
+        const used = [...this.running].reduce((sum, one) => sum + (needsOf(one)[resource] ?? 0), 0);
         if (used > offered) throw new Error(`${this.identity.name} uses ${used} ${resource}.`);
       }
       const progress = () => {
@@ -158,8 +159,10 @@ export class SimulatedLab {
     this.restart();
   }
 
-  addMachine(threads, memoryMib = 1_024, gpus = 0) {
-    this.machines.push(new Machine(this, `pc-${this.machines.length}`, { threads, memoryMib, gpus }));
+  addMachine(threads, memoryMib = 1_024, gpus = 0, backgroundThreads = 0) {
+    this.machines.push(
+      new Machine(this, `pc-${this.machines.length}`, { threads, memoryMib, gpus, backgroundThreads }),
+    );
     return this.machines.at(-1);
   }
 

@@ -39,6 +39,7 @@ export {
   type JobSettings,
   jobNameSchema,
   type MachineMessage,
+  type MachineOffer,
   machineMessageSchema,
   NO_OFFER,
   type Obstacle,

@@ -1,5 +1,6 @@
 import {
   type MachineMessage,
+  type MachineOffer,
   NO_OFFER,
   type Offer,
   OUTPUT_TOO_LARGE,
@@ -24,6 +25,8 @@ export interface MachineTask extends Resources {
   readonly index: number;
   /** Whether a machine had it before, which may have stored a checkpoint. */
   readonly isRepeated: boolean;
+  /** Whether it takes the machine's background threads. */
+  readonly isBackground?: boolean | undefined;
   readonly input: Uint8Array;
 }
 
@@ -49,7 +52,7 @@ interface Result {
 export type Outcome = Result | { readonly refusal: string };
 
 export interface MachineSessionOptions {
-  readonly offer: Offer;
+  readonly offer: MachineOffer;
   /**
    * Runs a task within its time limit, and calls `done` once, when its threads are free again. Without an outcome, the
    * task returns to the scheduler.
@@ -71,6 +74,7 @@ interface Held {
 /** A task that was sent ahead returns after this time, because the task before it was not as short as expected. */
 const MAX_WAIT_MS = 1_000;
 const PROGRESS_MS = 5_000;
+const OFFERED = [...RESOURCES, "backgroundThreads"] as const;
 
 /** The server refuses a message beyond its limits, and the machine would send it again on each connection. */
 function withinLimits(result: Result): Result {
@@ -89,10 +93,10 @@ export class MachineSession {
   readonly #waiting = new Set<Held>();
   /** Results wait here while many tasks do, so that they share a write and a commit. */
   readonly #unsent: Held[] = [];
-  readonly #used = { ...NO_OFFER };
+  readonly #used = { ...NO_OFFER, backgroundThreads: 0 };
   #progressAt = 0;
   #isPaused = false;
-  #offer: Offer;
+  #offer: MachineOffer;
   #send: Send<MachineMessage> | undefined;
 
   constructor(options: MachineSessionOptions) {
@@ -101,7 +105,7 @@ export class MachineSession {
   }
 
   /** What the running tasks occupy. */
-  get used(): Offer {
+  get used(): Offer & { readonly backgroundThreads: number } {
     return this.#used;
   }
 
@@ -111,8 +115,8 @@ export class MachineSession {
   }
 
   /** Tasks that have started go on, also if they no longer fit. */
-  setOffer(offer: Offer): void {
-    if (RESOURCES.every((resource) => offer[resource] === this.#offer[resource])) return;
+  setOffer(offer: MachineOffer): void {
+    if (OFFERED.every((resource) => offer[resource] === this.#offer[resource])) return;
     this.#offer = offer;
     this.#send?.({ type: "offer", ...offer });
   }
@@ -194,13 +198,20 @@ export class MachineSession {
     for (const held of this.#waiting) {
       const { task } = held;
       const used = this.#used;
-      const lacks = (resource: keyof Offer): boolean =>
-        task[resource] > Math.max(0, this.#offer[resource] - used[resource]);
-      if (RESOURCES.some(lacks)) return;
+      const { threads, memoryMib, gpus, isBackground } = task;
+      const needs = {
+        threads: isBackground ? 0 : threads,
+        backgroundThreads: isBackground ? threads : 0,
+        memoryMib,
+        gpus,
+      };
+      const lacks = (resource: keyof MachineOffer): boolean =>
+        needs[resource] > Math.max(0, (this.#offer[resource] ?? 0) - used[resource]);
+      if (OFFERED.some(lacks)) return;
       this.#waiting.delete(held);
-      for (const resource of RESOURCES) used[resource] += task[resource];
+      for (const resource of OFFERED) used[resource] += needs[resource];
       held.run = this.#options.run(task, (outcome) => {
-        for (const resource of RESOURCES) used[resource] -= task[resource];
+        for (const resource of OFFERED) used[resource] -= needs[resource];
         if (this.#held.get(held.id) === held) this.#finish(held, outcome);
         this.#startTasks();
       });

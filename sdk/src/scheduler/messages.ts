@@ -40,6 +40,10 @@ const offerSchema = z.object({
   memoryMib: count.max(SCHEDULER_LIMITS.memoryMib),
   gpus: count.max(SCHEDULER_LIMITS.gpus),
 });
+const machineOfferSchema = offerSchema.extend({
+  /** Further threads for spot checks of containers. The machine then slows all its containers down. */
+  backgroundThreads: count.max(SCHEDULER_LIMITS.threads).optional(),
+});
 const resourcesSchema = offerSchema.extend({
   threads: offerSchema.shape.threads.min(1),
   seconds: z.int().min(1).max(SCHEDULER_LIMITS.taskSeconds),
@@ -90,6 +94,7 @@ const settingsSchema = z.object({
 
 /** What the scheduler's tasks may use of a machine. */
 export type Offer = z.infer<typeof offerSchema>;
+export type MachineOffer = z.infer<typeof machineOfferSchema>;
 export const NO_OFFER: Offer = { threads: 0, memoryMib: 0, gpus: 0 };
 export const RESOURCES = Object.keys(NO_OFFER) as readonly (keyof Offer)[];
 /** What a task needs, and its time limit. */
@@ -124,10 +129,10 @@ export type ClientMessage = z.infer<typeof clientMessageSchema>;
 
 export const machineMessageSchema = z.discriminatedUnion("type", [
   /** The first message of a connection, with the tasks that the machine still holds. */
-  z.object({ type: z.literal("hello"), ...offerSchema.shape, tasks: z.array(count) }),
+  z.object({ type: z.literal("hello"), ...machineOfferSchema.shape, tasks: z.array(count) }),
   /** Is repeated while the machine's tasks stand still. It counts as absent until its next `hello`. */
   z.object({ type: z.literal("paused"), tasks: z.array(count) }),
-  z.object({ type: z.literal("offer"), ...offerSchema.shape }),
+  z.object({ type: z.literal("offer"), ...machineOfferSchema.shape }),
   /** The payload is the task's output. */
   z.object({
     type: z.literal("result"),
@@ -228,7 +233,11 @@ export type ToMachine =
   /** The network's directory has changed in a way that concerns machines. */
   | { readonly type: "directory" }
   /** The payload is the task's input. A repeated task was assigned before, so it may have a checkpoint. */
-  | (Record<"task" | "job" | "index", number> & { readonly type: "run"; readonly isRepeated: boolean } & Resources)
+  | (Record<"task" | "job" | "index", number> & {
+      readonly type: "run";
+      readonly isRepeated: boolean;
+      readonly isBackground?: true | undefined;
+    } & Resources)
   /** The server has stored the task's result, or has withdrawn the task. */
   | { readonly type: "drop"; readonly task: number };
 

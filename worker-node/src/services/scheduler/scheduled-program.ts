@@ -261,9 +261,10 @@ export class ScheduledProgram implements Disposable {
     // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
     const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
     const own = { jobId, programId: executable.id, index: BigInt(index), timeoutSeconds: task.seconds, limits };
+    const needs = needsOf({ limits }, executable.traits);
     const { outcomes, coreSeconds } = await computer.run({
       tasks: [{ ...own, executable: logged, input: input.region, enclosedFiles: input.enclosedFiles, storeFiles }],
-      needs: needsOf({ limits }, executable.traits),
+      needs: needs && task.isBackground ? { ...needs, backgroundThreads: needs.threads } : needs,
       signal: state.signal,
       onStart: () => Object.assign(state, { startedAt: ownGate.workingMs() }),
     });

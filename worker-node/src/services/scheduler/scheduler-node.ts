@@ -2,10 +2,10 @@ import { rmSync } from "node:fs";
 import { describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import {
+  type MachineOffer,
   MachineSession,
   type MachineTask,
   NO_OFFER,
-  type Offer,
   type Outcome,
   SchedulerLink,
   type TaskRun,
@@ -57,8 +57,8 @@ export class SchedulerNode implements Service {
   }
 
   get usage(): Usage {
-    const { threads, memoryMib, gpus } = this.#session.used;
-    return { threads, memoryBytes: memoryMib * MIB, gpus };
+    const { threads, backgroundThreads, memoryMib, gpus } = this.#session.used;
+    return { threads: threads + backgroundThreads, backgroundThreads, memoryBytes: memoryMib * MIB, gpus };
   }
 
   /** The job of each task that this machine holds. */
@@ -96,13 +96,13 @@ export class SchedulerNode implements Service {
     this.#programs.unloadIdle();
   }
 
-  #offer(): Offer {
+  #offer(): MachineOffer {
     const { computer, containers, directory, gate, isHeldBack } = this.#parts;
     if (gate.hold !== undefined || directory.machine?.isDraining || isHeldBack()) return NO_OFFER;
-    const { threads, memoryBytes, gpuMemoryBytes } = containers.available;
-    const usedByMarket = Math.max(0, computer.running - this.#session.used.threads);
+    const { threads, backgroundThreads, memoryBytes, gpuMemoryBytes } = containers.available;
+    const usedByMarket = Math.max(0, computer.running - this.usage.threads);
     const memoryMib = containers.status?.state === "ready" ? Math.floor(memoryBytes / MIB) : 0;
-    return { threads: Math.max(0, threads - usedByMarket), memoryMib, gpus: gpuMemoryBytes.length };
+    return { threads: Math.max(0, threads - usedByMarket), backgroundThreads, memoryMib, gpus: gpuMemoryBytes.length };
   }
 
   #connect(): void {
