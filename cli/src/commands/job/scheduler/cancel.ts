@@ -16,7 +16,8 @@ export async function cancelScheduled(context: Context, job: FoundJob, now: bool
   if (dryRun) return out.result({ ...facts, dryRun }, "would be cancelled\nnothing was sent (--dry-run)");
   const whose = job.isOwn ? "" : ` of ${user}`;
   const effect = now ? "The work of its running tasks is lost." : LAB_WORDS.runsOn;
-  await confirmSpending(context, `Cancel job ${shortId(jobId)}${whose}? ${effect}`);
+  // The server tells what it stores only to those who may cancel the job. Others get its refusal without a question.
+  if (job.stored !== undefined) await confirmSpending(context, `Cancel job ${shortId(jobId)}${whose}? ${effect}`);
   const { running, done } = countScheduledTasks(await stopScheduledJob(job.validator, job, { now, signal }));
   await forgetJob(jobId);
   const parts = [
