@@ -68,7 +68,6 @@ export const daskRows = (name: string, goal: number, seconds: number, dask: read
   secondsRow(`${name}_dask`, dask, `Dask ${DASK_VERSION}, two processes`),
 ];
 
-/** A map's loop ends when the chain has recorded its job, some time after its last result. */
 const loopRows = (name: string, goal: number, { dask, last, all }: Runs<"dask" | "last" | "all">): Row[] => [
   ...daskRows(name, goal, median(all), dask),
   secondsRow(name, all, `last result after ${median(last).toFixed(1)} s`),
