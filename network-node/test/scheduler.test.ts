@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import { JobSession, WITHDRAWN } from "@conun/sdk/internal/scheduler";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { volume } from "../../test/lib/volume.ts";
@@ -251,6 +251,33 @@ describe("a lab's scheduler", () => {
       restored.clients.push(job);
       restored.run(300);
       expect(job.outcome.refusal).to.include("restored from a backup");
+    });
+
+    it("takes no confirmation that a client meant for its last connection", async () => {
+      const lab = labOf(1);
+      const job = lab.addJob("ada").submit(1, 1).finish();
+      const written = Promise.withResolvers();
+      let outcome: unknown;
+      const session = new JobSession({
+        ...{ user: "ada", name: job.name, onBlocked() {}, onResult: () => written.promise },
+        onEnd: (given) => (outcome = given),
+      });
+      lab.run(200);
+      job.isOffline = true;
+      const reader = Object.assign(lab.addReader(job), { session });
+      lab.run(2_000);
+      lab.cut(reader);
+      // The result is written between the new connection's first message and the server's answer.
+      const process = lab.process;
+      lab.process = (arrivals) => Object.assign(lab, { held: arrivals });
+      lab.step(100);
+      written.resolve();
+      await written.promise;
+      lab.process = (arrivals) => process.call(lab, [...lab.held.splice(0), ...arrivals]);
+      lab.run(300);
+      await written.promise;
+      lab.run(300);
+      expect(outcome).to.deep.equal({ isCancelled: false });
     });
 
     for (const awayMs of [0, 60_000]) {

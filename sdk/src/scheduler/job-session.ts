@@ -194,8 +194,10 @@ export class JobSession {
     if (this.#isFirst(result)) this.#taking = this.#options.onResult(result, output);
     const count = result.position + 1;
     this.#fetched = count;
+    const send = this.#send;
     const confirm = (): void => {
-      if (result.needsReply) this.#send?.({ type: "fetched", job: result.job, count });
+      // A later connection gets the result again, and is answered then.
+      if (result.needsReply && send === this.#send) send?.({ type: "fetched", job: result.job, count });
     };
     if (this.#taking instanceof Promise) this.#taking.then(confirm, () => undefined);
     else confirm();
