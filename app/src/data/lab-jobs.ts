@@ -1,5 +1,5 @@
 import type { JobId, LogEntry, TaskResult } from "@conun/sdk";
-import { type JobReport, JobReports, type ReportedRun } from "@conun/sdk/internal/status";
+import { type JobReport, JobReports, mayManageJob, type ReportedRun } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
 import { useMemo, useState } from "preact/hooks";
 import { isUnderWay } from "../core/lab-job.ts";
@@ -63,7 +63,7 @@ export function useTimedRuns(report: JobReport): readonly ReportedRun[] | undefi
 /** The runs that have ended. Only those who can read a job's logs get any. */
 export function useScheduledRuns({ scheduled: job, tally }: ScheduledReport): readonly ReportedRun[] {
   const read = useMemo(() => readerOfRuns(job), [job.name]);
-  const isReadable = !job.isPrivate && (job.stored !== undefined || job.isShared);
+  const isReadable = !job.isPrivate && (mayManageJob(job) || job.isShared);
   const every = EVERY_MS[isUnderWay(tally) ? "moving" : "still"];
   return useQuery(isReadable ? `runs ${job.name}` : undefined, read, { every }).known.value.data ?? NO_RUNS;
 }

@@ -91,6 +91,7 @@ describeWithEngines("the web app of a lab with a scheduler", () => {
   it("lets its user retry the failed and unfinished tasks", async () => {
     await adas.getByRole("button", { name: "Retry unfinished tasks" }).click();
     await adas.getByText("limits: 1–3.").waitFor();
+    await adas.getByText(`conun job retry ${id.slice(0, 10)} --failed`).waitFor();
     await adas.getByRole("button", { name: "Retry", exact: true }).click();
     await adas.getByText(/0 of 3 succeeded · 1 failed \(exit code 3\) · 1 running/).waitFor();
     const retry = /0x\w+/.exec(adas.url())[0];

@@ -21,6 +21,7 @@ export {
   type JobSummary,
   listScheduledJobs,
   MAX_LISTED_JOBS,
+  mayManageJob,
   ownScheduledJobs,
   requireFundable,
   shareScheduledJob,

@@ -1,5 +1,4 @@
 // What the web app does with a job's payloads. It has no wallet, so the job must not be private.
-import { toHex } from "@conun/vm";
 import { base64 } from "@scure/base";
 import { failure } from "../errors/failure.ts";
 import { withInvitation } from "../http/invitations.ts";
@@ -8,7 +7,7 @@ import { PROTOCOL_HEADERS } from "../protocol/version.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
 import { decodeResult, type ScheduledResult } from "./decode-result.ts";
 import type { JobSummary } from "./job-list.ts";
-import { JobSession } from "./job-session.ts";
+import { JobSession, newJobId } from "./job-session.ts";
 import { SCHEDULER_PATH, type ToClient } from "./messages.ts";
 import { Payloads, storageUrlOf } from "./payloads.ts";
 import { type RetryPage, readKeptTasks, readRetryPage, readTaskReport } from "./task-list.ts";
@@ -52,7 +51,7 @@ export async function prepareScheduledRetry(
   const kept: RetryPage["tasks"][number][] = [];
   for await (const task of readKeptTasks(validator, job, signal)) kept.push(task);
   const submit: ScheduledRetry["submit"] = async () => {
-    const name = toHex(crypto.getRandomValues(new Uint8Array(32)));
+    const name = newJobId();
     const { promise, resolve, reject } = Promise.withResolvers<string>();
     const session = new JobSession({
       ...{ name, description, title: job.title, budget: job.budget },

@@ -18,6 +18,9 @@ export type JobStatus = "open" | "complete" | "closing" | "finished" | "cancelle
 export const hasEnded = ({ status }: { readonly status: JobStatus }): boolean =>
   status === "finished" || status === "cancelled";
 
+/** Whether the caller is the job's user or the administrator. The server tells only them what it stores. */
+export const mayManageJob = ({ stored }: Pick<JobSummary, "stored">): boolean => stored !== undefined;
+
 /** What every user of the lab can know about a job. */
 export interface JobSummary {
   /** The job's id. */

@@ -1,4 +1,6 @@
+import { toHex } from "@conun/vm";
 import { failure } from "../errors/failure.ts";
+import type { JobId } from "../protocol/primitives.ts";
 import {
   type CheckNotice,
   type ClientMessage,
@@ -43,6 +45,8 @@ export type JobSessionOptions = (OwnJob | WatchedJob) & {
   /** Is called once, after the last result. */
   onEnd(outcome: JobOutcome): void;
 };
+
+export const newJobId = (): JobId => toHex(crypto.getRandomValues(new Uint8Array(32))) as JobId;
 
 /** The server refuses an invalid message, and the session would send it again on each connection. */
 function requireValid(message: ClientMessage, what: string, { length }: Uint8Array): void {

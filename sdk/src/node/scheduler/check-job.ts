@@ -1,6 +1,4 @@
-import { randomBytes } from "node:crypto";
-import { toHex } from "@conun/vm";
-import { JobSession } from "../../scheduler/job-session.ts";
+import { JobSession, newJobId } from "../../scheduler/job-session.ts";
 import { type Dispute, type RepeatSettings, type TaskResult, WITHDRAWN } from "../../scheduler/messages.ts";
 import { failOnLostLink } from "./job-errors.ts";
 import { SchedulerLink } from "./link.ts";
@@ -26,7 +24,7 @@ const ENDING_MS = 2_000;
 export class CheckJob implements AsyncDisposable {
   /** The thread-microseconds that it has cost. */
   micros = 0;
-  readonly #name = toHex(randomBytes(32));
+  readonly #name = newJobId();
   readonly #validator: string;
   readonly #session: JobSession;
   readonly #waiting = new Map<number, (run: Omit<Run, "number"> | undefined) => void>();

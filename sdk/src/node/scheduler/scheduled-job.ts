@@ -1,5 +1,4 @@
-import { randomBytes } from "node:crypto";
-import { inputRegion, type TaskInput, toHex } from "@conun/vm";
+import { inputRegion, type TaskInput } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import { holdFiles } from "../../files/holds.ts";
@@ -10,7 +9,7 @@ import { readTask, type TaskInputs, toTask } from "../../requester/plan/inputs.t
 import { chooseSeed } from "../../requester/plan/job-seed.ts";
 import type { LoadedProgram } from "../../requester/plan/program.ts";
 import { collectFiles } from "../../requester/submit/input-files.ts";
-import { JobSession } from "../../scheduler/job-session.ts";
+import { JobSession, newJobId } from "../../scheduler/job-session.ts";
 import { type Obstacle, type Resources, SCHEDULER_LIMITS, type TaskResult } from "../../scheduler/messages.ts";
 import { MAX_DETAIL } from "../../scheduler/obstacles.ts";
 import { keptUntil } from "../../scheduler/payloads.ts";
@@ -56,8 +55,6 @@ export interface OwnTask extends Work {
 const MAX_UNACCEPTED = 1_024;
 /** How long a cancelled job waits for the server's confirmation. */
 const CANCELLING_MS = 5_000;
-
-export const newJobId = (): JobId => toHex(randomBytes(32)) as JobId;
 
 /** A job of a lab's scheduler, on its user's side: docs/design/scheduler.md. Tasks are numbered as they are added. */
 export class ScheduledJob {

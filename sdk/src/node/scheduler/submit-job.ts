@@ -8,9 +8,10 @@ import type { TaskInput, TaskInputs } from "../../requester/plan/inputs.ts";
 import { MEASURED_TASKS } from "../../requester/plan/measuring.ts";
 import { afterPosting } from "../../requester/posting/submit.ts";
 import { findScheduledJob, type JobSummary } from "../../scheduler/job-list.ts";
+import { newJobId } from "../../scheduler/job-session.ts";
 import type { SchedulerAccess, Submitted } from "./job-handle.ts";
 import { ResultFeed } from "./result-feed.ts";
-import { newJobId, ScheduledJob } from "./scheduled-job.ts";
+import { ScheduledJob } from "./scheduled-job.ts";
 import type { Work } from "./task-terms.ts";
 
 /** How long the connection that has submitted a job waits for a reader. It keeps the process alive meanwhile. */

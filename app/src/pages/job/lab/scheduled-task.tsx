@@ -1,6 +1,5 @@
-import type { JobSummary } from "@conun/sdk/internal/status";
+import { type JobSummary, mayManageJob } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
-import { numberOf } from "../../../core/format.ts";
 import { outputOf } from "../../../core/outputs.ts";
 import type { ScheduledReport } from "../../../core/scheduled-job.ts";
 import { useQuery } from "../../../data/query.ts";
@@ -9,9 +8,7 @@ import { Answer } from "../../../parts/answer.tsx";
 import { labJobWords as t } from "../../../text/lab-job.ts";
 import { logWords } from "../../../text/logs.ts";
 import { Large } from "../large.tsx";
-import { TaskFrame } from "../task.tsx";
-import { RunFacts } from "./failures.tsx";
-import "../job.css";
+import { RunFrame } from "./task.tsx";
 
 function Result({ job, task }: { readonly job: JobSummary; readonly task: number }): JSX.Element {
   const result = useQuery(`scheduled result ${job.name} ${task}`, async (signal) => {
@@ -36,18 +33,12 @@ interface TaskProps {
 export function ScheduledTask({ report: { scheduled: job, runs, total }, task, open, close }: TaskProps): JSX.Element {
   const run = runs.find((one) => one.task === task && one.counts);
   // The results of an executor's bundles and of a workflow's steps mean something only to the program that sent them.
-  const showsResult = run !== undefined && job.stored !== undefined && !job.isBundled && !job.isMixed;
+  const showsResult = run !== undefined && mayManageJob(job) && !job.isBundled && !job.isMixed;
   return (
-    <TaskFrame
-      {...{ task, total, open, close }}
-      title={logWords.task(numberOf(task))}
-      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} isNamed={false} />}
-    >
-      <div class="job-task">
-        {showsResult ? <Result job={job} task={task} /> : null}
-        <h3>{logWords.logs}</h3>
-        <Logs id={job.name} task={task} />
-      </div>
-    </TaskFrame>
+    <RunFrame {...{ task, total, open, close, run }} isNamed={false}>
+      {showsResult ? <Result job={job} task={task} /> : null}
+      <h3>{logWords.logs}</h3>
+      <Logs id={job.name} task={task} />
+    </RunFrame>
   );
 }

@@ -1,6 +1,6 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JobReport, ReportedRun } from "@conun/sdk/internal/status";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { NO_FINDINGS } from "../../../core/findings.ts";
 import { numberOf } from "../../../core/format.ts";
 import { cellOf } from "../../../core/job.ts";
@@ -38,6 +38,27 @@ interface TaskProps {
   readonly close: () => void;
 }
 
+interface RunFrameProps extends Omit<TaskProps, "report"> {
+  readonly total: number;
+  /** The run that has given the task's result. */
+  readonly run: ReportedRun | undefined;
+  readonly isNamed: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** The dialog around a task, headed by how it has ended. */
+export function RunFrame({ run, isNamed, children, ...frame }: RunFrameProps): JSX.Element {
+  return (
+    <TaskFrame
+      {...frame}
+      title={logWords.task(numberOf(frame.task))}
+      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} isNamed={isNamed} />}
+    >
+      <div class="job-task">{children}</div>
+    </TaskFrame>
+  );
+}
+
 /** One task above the page: how it has ended, its result and its log. */
 export function TaskView({ report, task, open, close }: TaskProps): JSX.Element {
   const { runs, total, jobs, isStream, isPrivate } = report;
@@ -45,17 +66,11 @@ export function TaskView({ report, task, open, close }: TaskProps): JSX.Element 
   const run = own.find(({ counts }) => counts);
   const logged = isStream ? (run ?? own[0]) : { jobId: jobs[0].jobId, taskInJob: task };
   return (
-    <TaskFrame
-      {...{ task, total, open, close }}
-      title={logWords.task(numberOf(task))}
-      state={run === undefined ? <span>{t.noResult}</span> : <RunFacts run={run} isNamed={isStream} />}
-    >
-      <div class="job-task">
-        {run === undefined || isPrivate ? null : <ResultOf run={run} />}
-        {isStream && run?.state === "failed" ? <LogEnd run={run} /> : null}
-        {logged === undefined ? null : <h3>{logWords.logs}</h3>}
-        {logged === undefined ? null : <Logs id={logged.jobId} task={logged.taskInJob} shownAs={task} />}
-      </div>
-    </TaskFrame>
+    <RunFrame {...{ task, total, open, close, run }} isNamed={isStream}>
+      {run === undefined || isPrivate ? null : <ResultOf run={run} />}
+      {isStream && run?.state === "failed" ? <LogEnd run={run} /> : null}
+      {logged === undefined ? null : <h3>{logWords.logs}</h3>}
+      {logged === undefined ? null : <Logs id={logged.jobId} task={logged.taskInJob} shownAs={task} />}
+    </RunFrame>
   );
 }

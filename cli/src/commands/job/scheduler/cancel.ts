@@ -1,5 +1,5 @@
 /** `conun job cancel` for a scheduler's job. */
-import { countScheduledTasks, hasEnded, stopScheduledJob } from "@conun/sdk/internal/status";
+import { countScheduledTasks, hasEnded, mayManageJob, stopScheduledJob } from "@conun/sdk/internal/status";
 import type { Context } from "../../../globals.ts";
 import { LAB_WORDS } from "../../../lab/words.ts";
 import { count } from "../../../output/output.ts";
@@ -16,8 +16,8 @@ export async function cancelScheduled(context: Context, job: FoundJob, now: bool
   if (dryRun) return out.result({ ...facts, dryRun }, "would be cancelled\nnothing was sent (--dry-run)");
   const whose = job.isOwn ? "" : ` of ${user}`;
   const effect = now ? "The work of its running tasks is lost." : LAB_WORDS.runsOn;
-  // The server tells what it stores only to those who may cancel the job. Others get its refusal without a question.
-  if (job.stored !== undefined) await confirmSpending(context, `Cancel job ${shortId(jobId)}${whose}? ${effect}`);
+  // Other users get the server's refusal without a question.
+  if (mayManageJob(job)) await confirmSpending(context, `Cancel job ${shortId(jobId)}${whose}? ${effect}`);
   const { running, done } = countScheduledTasks(await stopScheduledJob(job.validator, job, { now, signal }));
   await forgetJob(jobId);
   const parts = [
