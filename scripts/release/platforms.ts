@@ -17,9 +17,17 @@ export interface Platform {
   readonly koffi?: { readonly addon: Piece; readonly licence: Piece };
 }
 
-/** Node for a platform. All of one major version read the same blob. */
-function nodeFor(platform: keyof typeof NODE_PACKAGES, integrity: string): Piece {
-  const { name, version, file } = NODE_PACKAGES[platform];
+/**
+ * Node for a platform. All of one major version read the same blob.
+ *
+ * @param version The one that the hash belongs to. The type check fails once the launcher names another.
+ */
+function nodeFor<Name extends keyof typeof NODE_PACKAGES>(
+  platform: Name,
+  version: (typeof NODE_PACKAGES)[Name]["version"],
+  integrity: string,
+): Piece {
+  const { name, file } = NODE_PACKAGES[platform];
   return { package: `${name}@${version}`, integrity, file };
 }
 
@@ -28,7 +36,8 @@ export const PLATFORMS: readonly [Platform, ...Platform[]] = [
     name: "linux-x64",
     node: nodeFor(
       "linux-x64",
-      "sha512-3nULszZ5X0fciYpG0t6TrdApJzAn8+FlINP6OiMX7V8HrvpATPN936U1LlReOJriLRa4e8yEqQBYCnLyPNAs7Q==",
+      "26.15.1",
+      "sha512-82fwYN3CqtVzekJVN9X42nvUc15qwR7kfgT0+njmxH/edUbwyqicOE+8pZ0CMxFqb1lZRi6kUjpoN7JQ5fkmLQ==",
     ),
     anvil: {
       package: "@foundry-rs/anvil-linux-amd64@1.7.1",
@@ -40,7 +49,8 @@ export const PLATFORMS: readonly [Platform, ...Platform[]] = [
     name: "win-x64",
     node: nodeFor(
       "win32-x64",
-      "sha512-0ddSuAi9KnmYzfjJwKfFUO5YfljMVfa9smiGRQXmp5QGhm8KXk7xbqkFNeaPXVaL6sfZ5oGfCD7q8wWY/TnypA==",
+      "26.15.0",
+      "sha512-XeXugBYBWhPL0sp1CVGZC69td/Lx6y+XFA2Z/YNA1WqFuTNSwS5097YkK0TavOG62xp4T4uZSg/2GS9nnVU2ZA==",
     ),
     anvil: {
       package: "@foundry-rs/anvil-win32-amd64@1.7.1",
@@ -64,7 +74,8 @@ export const PLATFORMS: readonly [Platform, ...Platform[]] = [
     name: "darwin-arm64",
     node: nodeFor(
       "darwin-arm64",
-      "sha512-/9D8Op93sfa1q9PjAKZVya0q20GAtl9+3StVlnN6+mN0ogKKc0uPLIyuZUmsO8Gg12a7GVTkrXaipSoSp+vHNw==",
+      "26.15.0",
+      "sha512-oTps+hjJT01y18CUZHzFKz+jd25e1PCuSvu6FX1KHfqLE2vvUhzo/6OI6afOQ+VFwhTLh6x1h4drt16/BD6ttw==",
     ),
     anvil: {
       package: "@foundry-rs/anvil-darwin-arm64@1.7.1",
