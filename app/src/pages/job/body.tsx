@@ -1,7 +1,6 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
-import { go, place } from "../../browser/place.ts";
 import { completedLies, failedOf, fatesOf, isChecked } from "../../core/findings.ts";
 import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
@@ -19,6 +18,7 @@ import { When } from "../../parts/time.tsx";
 import { jobWords as t } from "../../text/job.ts";
 import { logWords } from "../../text/logs.ts";
 import { ChecksPart } from "./checks.tsx";
+import { useChosenTask } from "./chosen-task.ts";
 import { Details } from "./details.tsx";
 import { useChecks } from "./job-findings.ts";
 import { Money } from "./money.tsx";
@@ -38,13 +38,6 @@ const LONGEST_TITLE = 80;
 export interface JobProps {
   readonly job: JobView;
   readonly reload: () => void;
-}
-
-/** The task that the address names: shown above the page. */
-function chosenTask({ tasks }: JobView): number | undefined {
-  const text = place.value.query.get("task");
-  const task = Number(text);
-  return text !== null && Number.isInteger(task) && task >= 0 && task < tasks ? task : undefined;
 }
 
 /** The list of before where nothing in it has changed: what is drawn by it is not drawn again. */
@@ -72,18 +65,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const failed = { count: failures.size, isLeast: !isChecked(findings) };
   const name = useJobName(job) ?? t.unnamed(shortHex(job.id));
   const title = name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name;
-  const task = chosenTask(job);
-  const path = `/job/${job.id}`;
-  const isOpenedHere = useRef(false);
-  const open = (chosen: number): void => {
-    isOpenedHere.current ||= task === undefined;
-    go(path, { task: String(chosen) }, task !== undefined);
-  };
-  const close = (): void => {
-    if (isOpenedHere.current) history.back();
-    else go(path, {}, true);
-    isOpenedHere.current = false;
-  };
+  const { task, open, close } = useChosenTask(job.tasks);
   return (
     <Page
       title={title}

@@ -18,8 +18,8 @@ import { jobWords } from "../../../text/job.ts";
 import { labJobWords as t } from "../../../text/lab-job.ts";
 import { logWords } from "../../../text/logs.ts";
 import { roleWords } from "../../../text/status.ts";
+import { useChosenTask } from "../chosen-task.ts";
 import { Actions } from "./actions.tsx";
-import { chosenTask } from "./chosen-task.ts";
 import { Failures } from "./failures.tsx";
 import { LabResults } from "./results.tsx";
 import { ScheduledJob } from "./scheduled.tsx";
@@ -54,7 +54,7 @@ function Body({ report, reload }: { readonly report: JobReport; readonly reload:
   const queued = status && jobsIn(status).find(({ jobId }) => jobId === id);
   // Until the queue is known, a stream may get further tasks.
   const standing = standingOf(report, status === undefined || queued !== undefined);
-  const { task, open, close } = chosenTask(total);
+  const { task, open, close } = useChosenTask(total);
   const runs = useTimedRuns(report);
   const related = children.slice(-MOST_RELATED).map(({ state }) => state.jobId);
   return (

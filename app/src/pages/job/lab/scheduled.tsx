@@ -15,7 +15,7 @@ import { labJobWords as t } from "../../../text/lab-job.ts";
 import { language } from "../../../text/language.ts";
 import { logWords } from "../../../text/logs.ts";
 import { Act } from "../../../wallet/act.tsx";
-import { chosenTask } from "./chosen-task.ts";
+import { useChosenTask } from "../chosen-task.ts";
 import { Failures } from "./failures.tsx";
 import { ScheduledTask } from "./scheduled-task.tsx";
 import { Command, headline } from "./summary.tsx";
@@ -48,7 +48,7 @@ function Actions({ report, reload }: ScheduledProps): JSX.Element | null {
 export function ScheduledJob({ report: counted, reload }: ScheduledProps): JSX.Element {
   const report = { ...counted, runs: useScheduledRuns(counted) };
   const { scheduled: job, user, postedAt, tally, runs } = report;
-  const { task, open, close } = chosenTask(report.total);
+  const { task, open, close } = useChosenTask(report.total);
   const id = job.name.slice(0, 10);
   const status = useStatus().known.value.data;
   const queued = status && jobsIn(status).find(({ jobId }) => jobId === job.name);

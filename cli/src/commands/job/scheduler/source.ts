@@ -1,6 +1,6 @@
 /** A scheduler's job as the commands that wait for its results see it. */
 import { failure, type Guarantee, guaranteeOf, type JobId, NOBODY } from "@conun/sdk";
-import { hasCode } from "@conun/sdk/internal";
+import { hasCode, LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import type { Names } from "@conun/sdk/internal/status";
 import {
   type Checking,
@@ -154,7 +154,7 @@ interface Waiting {
 export function waitingLimit(seconds: number | undefined): Disposable & { readonly signal: AbortSignal } {
   const late = new AbortController();
   const giveUp = (): void => late.abort(failure("TIMED_OUT", `The job has not ended within ${seconds} s.`));
-  const timer = seconds === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * seconds, 2 ** 31 - 1));
+  const timer = seconds === undefined ? undefined : setTimeout(giveUp, Math.min(1000 * seconds, LONGEST_TIMER_MS));
   return { signal: late.signal, [Symbol.dispose]: () => clearTimeout(timer) };
 }
 
