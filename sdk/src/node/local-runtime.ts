@@ -5,7 +5,7 @@ import pLimit, { type LimitFunction } from "p-limit";
 import { abortable, LONGEST_TIMER_MS } from "../abort.ts";
 import { min } from "../protocol/amounts.ts";
 import { type TaskRun, type TaskRuntime, THREAD_RUNTIME } from "../requester/local/runtime.ts";
-import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../requester/local/short-run.ts";
+import { isOutOfSteps, SHORT_STEPS, THREAD_STEPS, unlessUnable } from "../requester/local/short-run.ts";
 import { usableMemory } from "./memory.ts";
 
 type Result = Awaited<ReturnType<TaskRuntime["run"]>>;
@@ -90,7 +90,7 @@ export class LocalRuntime implements TaskRuntime {
     const steps = min(limits.steps, SHORT_STEPS);
     const isProbe = task.isProbe || steps < limits.steps;
     const result = await unlessUnable(() => THREAD_RUNTIME.run({ ...task, limits: { ...limits, steps }, isProbe }));
-    const isLong = result === undefined || (steps === SHORT_STEPS && isOutOfSteps(result));
+    const isLong = result === undefined || (steps >= THREAD_STEPS && isOutOfSteps(result));
     const seconds = isLong ? Number.POSITIVE_INFINITY : (result.seconds ?? 0);
     this.#spent.set(program, (this.#spent.get(program) ?? 0) + seconds);
     if (steps === limits.steps || result?.kind === "halted") return result;

@@ -3,6 +3,7 @@ import type { Client } from "../../client/client.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement } from "../../requester/local/measure.ts";
 import { runtimeOf } from "../../requester/local/runtime.ts";
+import { SHORT_STEPS, THREAD_STEPS } from "../../requester/local/short-run.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { cutTaskCheck, withDateCheck } from "../../requester/plan/date-check.ts";
 import { LOOKED_AT, lookAt } from "../../requester/plan/estimate.ts";
@@ -30,7 +31,9 @@ export async function runTrial(
   const seed = chooseSeed(undefined, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, seed);
   const runtime = runtimeOf(client);
-  const measuring = new Measuring(program, options, runtime, TRIAL_STEPS);
+  // A slice that does not end is thrown away. Under a named step limit, the slice is the whole trial.
+  const slice = options.limits?.steps === undefined ? THREAD_STEPS : SHORT_STEPS;
+  const measuring = new Measuring(program, options, runtime, TRIAL_STEPS, slice);
   const checked = withDateCheck(measuring, program, options, runtime);
   try {
     await checked.first(first);

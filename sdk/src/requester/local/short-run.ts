@@ -3,6 +3,8 @@ import { trapName } from "@conun/vm/internal";
 
 /** Steps that a task may hold this thread for before anybody is told: a second or two. */
 export const SHORT_STEPS = 2_000_000_000n;
+/** A task that needs more steps than these is done sooner in a process of its own, which optimises its code. */
+export const THREAD_STEPS = 500_000_000n;
 
 export const isOutOfSteps = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
   kind === "trapped" && code === TrapReason.outOfSteps;

@@ -63,6 +63,7 @@ export class Measuring {
   /** Long tasks that have no result: they still run, or were cut off at the trial's steps. */
   readonly #unfinished = new Map<number, SizedTask>();
   readonly #trialSteps: bigint | undefined;
+  readonly #sliceSteps: bigint;
   #ended: Promise<Measurement | undefined> | undefined;
   /** First tasks that run only if a thread is free for them. */
   #spare: SizedTask[] = [];
@@ -79,8 +80,10 @@ export class Measuring {
     options: EstimateOptions,
     runtime: TaskRuntime = THREAD_RUNTIME,
     trialSteps?: bigint,
+    sliceSteps: bigint = SHORT_STEPS,
   ) {
     this.#trialSteps = trialSteps;
+    this.#sliceSteps = min(sliceSteps, trialSteps ?? sliceSteps);
     this.#program = program;
     this.#options = options;
     this.#runtime = runtime;
@@ -195,7 +198,7 @@ export class Measuring {
   async #try(task: SizedTask): Promise<Sample | undefined> {
     const started = performance.now();
     const isProbe = this.#mostSteps > SHORT_STEPS;
-    const slice = await this.run(task, min(SHORT_STEPS, this.#trialSteps ?? SHORT_STEPS), isProbe);
+    const slice = await this.run(task, this.#sliceSteps, isProbe);
     this.#compileMs ??= performance.now() - started - 1000 * (slice?.seconds ?? 0);
     const isFinal = slice !== undefined && !(isProbe && isOutOfSteps(slice));
     // A page must not stand still for a minute; its workers may.
