@@ -15,20 +15,23 @@ import { DOWNLOAD } from "./lib/release.ts";
 describe("a Windows desktop in a lab", function () {
   this.timeout(400_000);
 
-  it("joins with an invitation on the launcher's page, and computes a job", async () => {
-    await using opened = new AsyncDisposableStack();
-    const [wine, lab] = await Promise.all([startPc(), startLab()].map(async (one) => opened.use(await one)));
-    const [invitation, laptop] = await Promise.all([lab.invite("desktops --machines 1"), lab.user("alice")]);
-    await using page = await openPage(wine, `cmd /c ""${DOWNLOAD}\\Start.cmd""`);
-    await page.act({ act: "join", line: invitation, withMachine: true });
-    await page.act({ act: "computeNow", on: true });
-    const job = await laptop.run(`conun job run ${at("examples/primes/primes.wasm")} --input - --yes`, {
-      input: "1000",
+  for (const options of ["--closed", "--closed --trusted"]) {
+    it(`joins a lab with ${options} on the launcher's page, and computes a job`, async () => {
+      await using opened = new AsyncDisposableStack();
+      const starting = [startPc(), startLab(`conun network start lab ${options}`)];
+      const [wine, lab] = await Promise.all(starting.map(async (one) => opened.use(await one)));
+      const [invitation, laptop] = await Promise.all([lab.invite("desktops --machines 1"), lab.user("alice")]);
+      await using page = await openPage(wine, `cmd /c ""${DOWNLOAD}\\Start.cmd""`);
+      await page.act({ act: "join", line: invitation, withMachine: true });
+      await page.act({ act: "computeNow", on: true });
+      const job = await laptop.run(`conun job run ${at("examples/primes/primes.wasm")} --input - --yes`, {
+        input: "1000",
+      });
+      expect(job.out).to.equal("168\n");
+      await page.act({ act: "stop" });
+      expect((await page.view()).step).to.include({ name: "run", running: false });
     });
-    expect(job.out).to.equal("168\n");
-    await page.act({ act: "stop" });
-    expect((await page.view()).step).to.include({ name: "run", running: false });
-  });
+  }
 });
 
 describeDisputes(
