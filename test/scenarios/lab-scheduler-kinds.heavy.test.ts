@@ -42,19 +42,23 @@ const LONG = program(`(func (export "_start") (local $turn i64) (local $value i6
   (i64.store (i32.const 64) (local.get $turn))
   (call $write (i32.const 1) (i32.const 64) (i32.const 8)))`);
 
-/** It prints the years since 1970, after more steps than a trial has. */
-const LATE_YEAR = wat(`(module
+/** It prints how many such periods have passed since 1970, after more steps than a trial has. */
+const latePeriods = (years, turns = 500_000_000) =>
+  wat(`(module
   (import "wasi_snapshot_preview1" "clock_time_get" (func $clock (param i32 i64 i32) (result i32)))
   (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
   (memory (export "memory") 1) (data (i32.const 0) "\\40\\00\\00\\00\\08")
   (func (export "_start") (local $turn i64)
   (loop $again
-    ${"(local.set $turn (i64.add (local.get $turn) (i64.const 0)))".repeat(100)}
+    ${"(local.set $turn (i64.add (local.get $turn) (i64.const 0)))".repeat(10)}
     (local.set $turn (i64.add (local.get $turn) (i64.const 1)))
-    (br_if $again (i64.lt_u (local.get $turn) (i64.const 100000000))))
+    (br_if $again (i64.lt_u (local.get $turn) (i64.const ${turns}))))
   (drop (call $clock (i32.const 0) (i64.const 0) (i32.const 64)))
-  (i64.store (i32.const 64) (i64.div_u (i64.load (i32.const 64)) (i64.const 31557600000000000)))
+  (i64.store (i32.const 64) (i64.div_u (i64.load (i32.const 64)) (i64.const ${BigInt(years) * 31_557_600_000_000_000n})))
   (drop (call $write (i32.const 1) (i32.const 0) (i32.const 1) (i32.const 8)))))`);
+
+/** The date check then takes several times as long as a command's start. */
+const SLOW_TURNS = 10_000_000_000;
 
 describeWithEngines("each kind of job in a lab with a scheduler", function () {
   this.timeout(900_000);
@@ -116,10 +120,40 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
   });
 
   it("cancels a job whose date check outlasts the trial, before any result", async () => {
-    writeFileSync(join(ada.folder, "age.wasm"), LATE_YEAR);
+    writeFileSync(join(ada.folder, "age.wasm"), latePeriods(1));
     expect(await ada.refused(`conun job map age.wasm ${lines("age", [1])}`)).to.contain("another year");
     expect(globSync("age-out/*.out", { cwd: ada.folder })).to.deep.equal([]);
     expect(await ada.refused(`conun job map age.wasm ${lines("later", [2])} --no-wait`)).to.contain("another year");
+  });
+
+  /** @returns The job's id, once the server has the result of its one task. */
+  async function killDuringDateCheck(line) {
+    const command = ada.start(line);
+    const id = await until("the check runs", () => /job (\w+) is starting/.exec(command.log)?.[1], { seconds: 120 });
+    const tasks = async () => (await json(`job describe ${id}`).catch(() => undefined))?.tasks;
+    await until("the server has the task", async () => (await tasks())?.total === 1);
+    await command.end("SIGKILL");
+    await until("the task has ended", async () => (await tasks()).done === 1, { seconds: 120 });
+    return id;
+  }
+
+  it("gives no result of a job whose command was killed during its date check", async () => {
+    writeFileSync(join(ada.folder, "age.wasm"), latePeriods(1, SLOW_TURNS));
+    const id = await killDuringDateCheck(`conun job map age.wasm ${lines("killed", [3])}`);
+    expect(await ada.refused(`conun job explain ${id} 0`)).to.contain("date check has not passed");
+    await ada.run(`conun job cancel ${id} --yes`);
+    await ada.refused(`conun job get ${id} --out killed-again`);
+    expect(globSync("killed-*/*.out", { cwd: ada.folder })).to.deep.equal([]);
+  });
+
+  it("keeps the results of such a job for the same command, which checks again", async () => {
+    writeFileSync(join(ada.folder, "century.wasm"), latePeriods(100, SLOW_TURNS));
+    const line = `conun job map century.wasm ${lines("century", [1])}`;
+    const id = await killDuringDateCheck(line);
+    expect((await ada.run(line)).log)
+      .to.contain("resuming its job")
+      .and.contain(id);
+    expect(readFileSync(join(ada.folder, "century-out", "0.out")).readBigUInt64LE()).to.equal(0n);
   });
 
   it("runs Python's functions in the sandbox", async () => {

@@ -1,7 +1,7 @@
 // The two ways to end a job early. Its results so far stay.
 import { hasEnded } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
-import { keepDroppedInputs } from "./kept-outputs.ts";
+import { keepDroppedInputs, noteFetched } from "./kept-outputs.ts";
 
 /** Stops a job's running tasks, and drops the others. */
 export function cancel(cluster: Cluster, job: Job, isByAdministrator = false): void {
@@ -14,6 +14,8 @@ export function cancel(cluster: Cluster, job: Job, isByAdministrator = false): v
   }
   cluster.findNext(job);
   keepDroppedInputs(cluster, job);
+  // Nobody can ever fetch these results, so they must not hold their user's quota.
+  if (job.row.isProvisional) noteFetched(cluster, job, job.row.results);
 }
 
 /** Starts no further task of a job, and lets the running ones finish. */

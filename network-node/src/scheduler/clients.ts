@@ -88,19 +88,20 @@ export class Clients {
       const facts = { isOwn: peer.name === row.user, createdAt: row.createdAt, sampleFrom };
       cluster.send(peer, { type: "checks", job: row.name, ...job.checkState, ...facts });
     }
-    const until = Math.min(row.results, watcher.confirmed + WINDOW);
+    const results = row.isProvisional ? 0 : row.results;
+    const until = Math.min(results, watcher.confirmed + WINDOW);
     for (const { bytes, ...result } of cluster.table.results(row.id, watcher.results, until)) {
       const needsReply = ++watcher.results === until;
       cluster.send(peer, { type: "result", job: row.name, needsReply, ...result }, bytes);
     }
-    if (!hasEnded(row) || watcher.confirmed < row.results) return;
+    if (!hasEnded(row) || watcher.confirmed < results) return;
     const ending = {
       isCancelled: row.status === "cancelled",
       isOverBudget: row.isOverBudget === 1,
       isPaused: row.isPaused === 1,
     };
     const isByAdministrator = row.isStoppedByAdministrator === 1;
-    cluster.send(peer, { type: "ended", job: row.name, ...ending, isByAdministrator, results: row.results });
+    cluster.send(peer, { type: "ended", job: row.name, ...ending, isByAdministrator, results });
     this.#detach(peer, row.name);
   }
 
@@ -126,6 +127,7 @@ export class Clients {
         return this.#repeat(job, message);
       case "end":
         if (job.row.status !== "open") return undefined;
+        if (job.row.isProvisional) return ["ARGUMENT_INVALID", "A job stays open until its date check has passed."];
         if (message.tasks !== job.row.tasks)
           return ["ARGUMENT_INVALID", `The job has ${job.row.tasks} tasks, not ${message.tasks}.`];
         this.#cluster.setStatus(job, "complete");
@@ -154,6 +156,7 @@ export class Clients {
       return ["ARGUMENT_INVALID", "You already have another job of this name."];
     }
     const row = stored ?? table.addJob({ ...settings, user: peer.name, name }, description, now);
+    if (!settings.isProvisional && row.status === "open") this.#cluster.load(row).row.isProvisional = 0;
     return this.#attach(peer, row, { accepted, fetched });
   }
 

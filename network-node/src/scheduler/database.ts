@@ -16,7 +16,7 @@ const MIGRATIONS = [
     added INTEGER NOT NULL DEFAULT 0, is_paused INTEGER NOT NULL DEFAULT 0, is_bundled INTEGER NOT NULL,
     is_over_budget INTEGER NOT NULL DEFAULT 0, is_private INTEGER NOT NULL, is_mixed INTEGER NOT NULL, checks TEXT,
     is_shared INTEGER NOT NULL DEFAULT 0, check_state TEXT NOT NULL, check_micros INTEGER NOT NULL DEFAULT 0,
-    is_stopped_by_administrator INTEGER NOT NULL DEFAULT 0, UNIQUE (name, user));
+    is_stopped_by_administrator INTEGER NOT NULL DEFAULT 0, is_provisional INTEGER NOT NULL, UNIQUE (name, user));
   CREATE INDEX jobs_of_users ON jobs (user, id);
   CREATE INDEX live_jobs ON jobs (id) WHERE status IN ('open', 'complete', 'closing');
   CREATE INDEX kept_jobs ON jobs (fetched_at) WHERE kept_bytes > 0;

@@ -106,7 +106,8 @@ function change(query: Query): Answer {
 }
 
 function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
-  const { id, name, user, title, status, tasks, results, failed } = row;
+  const { id, name, user, title, status, tasks } = row;
+  const { results, failed } = row.isProvisional && hasEnded(row) ? { results: 0, failed: 0 } : row;
   const holders = (hasEnded(row) ? [] : table.assignedTasks(id)).map(({ state }) => state.machines[0] as string);
   const machines = [...Map.groupBy(holders, (machine) => machine)].map(([machine, { length }]) => ({
     name: machine,
@@ -125,6 +126,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       isBundled: row.isBundled === 1,
       isMixed: row.isMixed === 1,
       isPaused: row.isPaused === 1,
+      isProvisional: row.isProvisional === 1,
       budget: row.budget === null ? undefined : row.budget - row.added,
       title,
       status,

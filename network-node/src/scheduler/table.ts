@@ -24,6 +24,8 @@ export interface JobRow {
   budget: number | null;
   isOverBudget: 0 | 1;
   isStoppedByAdministrator: 0 | 1;
+  /** Whether its results are withheld, because its client has not finished the date check. */
+  isProvisional: 0 | 1;
   status: JobStatus;
   /** The part of the budget that was added later. */
   added: number;
@@ -85,7 +87,7 @@ type StoredTask = Omit<TaskRow, "avoid" | "state"> &
 type Bytes = { readonly bytes: Uint8Array };
 
 const JOBS = `SELECT id, user, name, title, created_at AS createdAt, status, tasks, results, failed,
-  added, is_paused AS isPaused, is_bundled AS isBundled,
+  added, is_paused AS isPaused, is_bundled AS isBundled, is_provisional AS isProvisional,
   fetched, fetched_at AS fetchedAt, freed, micros, peaks, input_bytes AS inputBytes, output_bytes AS outputBytes,
   kept_bytes AS keptBytes, unwatched_since AS unwatchedSince, is_private AS isPrivate, checks, budget,
   is_over_budget AS isOverBudget, is_mixed AS isMixed, is_shared AS isShared, check_state AS checkState,
@@ -119,12 +121,12 @@ export class TaskTable {
 
   addJob(job: Pick<JobRow, "user" | "name"> & JobSettings, description: Uint8Array, now: number): JobRow {
     const { user, name, title, budget = null, isPrivate = false, isMixed = false, checks = null } = job;
-    const { isUnchecked: isOff = false, confidence, comparison = {}, isBundled = false } = job;
+    const { isUnchecked: isOff = false, confidence, comparison = {}, isBundled = false, isProvisional = false } = job;
     const checkState = JSON.stringify({ isOff, confidence, comparison, disputes: [], faulty: [] } satisfies CheckState);
     const sql = `INSERT INTO jobs (user, name, title, budget, is_private, is_mixed, checks, check_state,
-      is_bundled, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+      is_bundled, is_provisional, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
     const settings = [title, budget, Number(isPrivate), Number(isMixed), checks, checkState, Number(isBundled)];
-    const id = this.#database.run(sql, user, name, ...settings, now);
+    const id = this.#database.run(sql, user, name, ...settings, Number(isProvisional), now);
     this.#database.run("INSERT INTO descriptions VALUES (?, ?)", id, description);
     this.markUnsettled(id, now);
     this.addUsage(user, now, { micros: 0, gpuMicros: 0, jobs: checks === null ? 1 : 0 });
@@ -171,13 +173,22 @@ export class TaskTable {
 
   saveJob(row: JobRow): void {
     const sql = `UPDATE jobs SET status = ?, tasks = ?, results = ?, failed = ?, fetched = ?, freed = ?, micros = ?,
-      added = ?, is_paused = ?,
+      added = ?, is_paused = ?, is_provisional = ?,
       input_bytes = ?, output_bytes = ?, kept_bytes = ?, fetched_at = ?, unwatched_since = ?, peaks = ?,
       budget = ?, is_over_budget = ?, check_micros = ?, is_stopped_by_administrator = ? WHERE id = ?`;
     const counts = [row.tasks, row.results, row.failed, row.fetched, row.freed, row.micros, row.added, row.isPaused];
     const bytes = [row.inputBytes, row.outputBytes, row.keptBytes];
     const rest = [row.fetchedAt, row.unwatchedSince, row.peaks, row.budget, row.isOverBudget, row.checkMicros];
-    this.#database.run(sql, row.status, ...counts, ...bytes, ...rest, row.isStoppedByAdministrator, row.id);
+    this.#database.run(
+      sql,
+      row.status,
+      ...counts,
+      row.isProvisional,
+      ...bytes,
+      ...rest,
+      row.isStoppedByAdministrator,
+      row.id,
+    );
   }
 
   share(job: number): void {

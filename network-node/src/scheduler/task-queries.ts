@@ -22,16 +22,21 @@ const querySchema = z.strictObject({
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64");
 
-/** Answers with one task, unless spot checks have put its result in doubt. */
+/** Answers with one task, unless its result awaits the date check, or spot checks have put it in doubt. */
 export const reportTask = (query: Query): Answer =>
   aboutJob(query, (table, job, index) => {
     const report = reportOf(table, job, index);
     if (report === undefined) return { ...NO_JOB, message: `the job has no task ${index}` };
     const machine = "result" in report ? report.result.machine : undefined;
-    if (machine === undefined || !isSuspect(JSON.parse(job.checkState), machine)) return { body: report };
-    const message = `a spot check has put the results of ${machine} in doubt; \`conun job get\` decides that`;
-    return { status: 409, code: CODES.rejected, message };
+    const message = machine === undefined ? undefined : doubtOf(job, machine);
+    return message === undefined ? { body: report } : { status: 409, code: CODES.rejected, message };
   });
+
+function doubtOf({ isProvisional, checkState }: JobRow, machine: string): string | undefined {
+  if (isProvisional) return "the job's results are withheld, because its date check has not passed";
+  if (!isSuspect(JSON.parse(checkState), machine)) return undefined;
+  return `a spot check has put the results of ${machine} in doubt; \`conun job get\` decides that`;
+}
 
 /** Answers with the kept inputs from an index on. */
 export const listKeptInputs = (query: Query): Answer =>

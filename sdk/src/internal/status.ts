@@ -11,7 +11,7 @@ export { whyUnclaimable } from "../requester/track/explain-task.ts";
 export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed } from "../requester/track/progress.ts";
 export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
-export { prepareScheduledRetry, readScheduledResult } from "../scheduler/from-browser.ts";
+export { prepareScheduledRetry, type RetryRefusal, readScheduledResult } from "../scheduler/from-browser.ts";
 export {
   countScheduledTasks,
   findScheduledJob,

@@ -34,12 +34,18 @@ export interface ScheduledRetry {
   submit(): Promise<string>;
 }
 
+/** Why a browser cannot retry a job. It cannot make the date check that a provisional job still needs. */
+export type RetryRefusal = "stream" | "private" | "webAssembly" | "expired";
+
 /** The retry has the same program, inputs, seeds and limits, and continues from the job's checkpoints. */
 export async function prepareScheduledRetry(
   validator: string,
   job: JobSummary,
   signal: AbortSignal,
-): Promise<ScheduledRetry> {
+): Promise<ScheduledRetry | RetryRefusal> {
+  if (job.isBundled || job.isMixed) return "stream";
+  if (job.isPrivate) return "private";
+  if (job.isProvisional) return "webAssembly";
   const payloads = new Payloads(httpStorage({ url: storageUrlOf(validator) }));
   const page = await readRetryPage(validator, job, job.tasks, signal);
   const { head, bytes } = await payloads.decode("job", base64.decode(page.description), signal);
@@ -50,6 +56,7 @@ export async function prepareScheduledRetry(
   );
   const kept: RetryPage["tasks"][number][] = [];
   for await (const task of readKeptTasks(validator, job, signal)) kept.push(task);
+  if (kept.length === 0) return "expired";
   const submit: ScheduledRetry["submit"] = async () => {
     const name = newJobId();
     const { promise, resolve, reject } = Promise.withResolvers<string>();

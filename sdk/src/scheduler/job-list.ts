@@ -36,6 +36,8 @@ export interface JobSummary {
   readonly isMixed: boolean;
   /** Whether it was cancelled for its budget, and goes on if that is raised. */
   readonly isPaused: boolean;
+  /** Whether its results are withheld, because its date check has not passed. */
+  readonly isProvisional: boolean;
   /** The thread-microseconds that it began with. */
   readonly budget?: number | undefined;
   /** As its user wrote it. */

@@ -73,6 +73,7 @@ export class JobSession {
   #taking: unknown;
   #ending: ClientMessage | undefined;
   #isOver = false;
+  #isApproved = false;
   #send: Send<ClientMessage> | undefined;
 
   constructor(options: JobSessionOptions) {
@@ -100,7 +101,8 @@ export class JobSession {
     if ("user" in options) return [{ type: "watch", user: options.user, ...common }, new Uint8Array(0)];
     const { title = "", budget, isPrivate, isMixed, isBundled, checks, isUnchecked, confidence, comparison } = options;
     const settings = { title, budget, isPrivate, isMixed, isBundled, checks, isUnchecked, confidence, comparison };
-    return [{ type: "open", ...settings, accepted: this.#accepted, ...common }, options.description];
+    const isProvisional = this.#isApproved ? undefined : options.isProvisional;
+    return [{ type: "open", ...settings, isProvisional, accepted: this.#accepted, ...common }, options.description];
   }
 
   connect(send: Send<ClientMessage>): void {
@@ -145,6 +147,12 @@ export class JobSession {
   withdraw(index: number): void {
     this.#withdrawn.add(index);
     this.#send?.({ type: "withdraw", job: this.#options.name, index });
+  }
+
+  /** Lets the server hand out the results of a provisional job. */
+  approve(): void {
+    this.#isApproved = true;
+    this.#send?.(...this.#opening());
   }
 
   end(): void {

@@ -83,6 +83,8 @@ const settingsSchema = z.object({
   isMixed: z.boolean().optional(),
   /** Whether its tasks may be bundles of calls, which only its own client can tell apart. */
   isBundled: z.boolean().optional(),
+  /** Whether its results are withheld from every reader, until an `open` without this setting. */
+  isProvisional: z.boolean().optional(),
   /** Set if it repeats tasks of this job of the same user, whose description and budget it uses. Lists leave it out. */
   checks: job.optional(),
   /** Whether readers check it only on request. */

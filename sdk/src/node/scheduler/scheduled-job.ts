@@ -68,7 +68,7 @@ export class ScheduledJob {
   readonly #receiver: ResultReceiver;
   readonly #resources: Resources;
   readonly #seed: JobSeed;
-  readonly #dateCheck: Promise<void> | undefined;
+  readonly #dateCheck: Promise<unknown> | undefined;
   readonly #cancelled = new AbortController();
   readonly #ended = Promise.withResolvers<void>();
   readonly #sealed = Promise.withResolvers<void>();
@@ -97,12 +97,11 @@ export class ScheduledJob {
     this.id = id;
     this.#parts = parts;
     this.#codec = new JobCodec(job);
-    this.#dateCheck = options.measured?.checkLongTask?.(signal).catch(cancel);
     this.#receiver = new ResultReceiver({
       ...parts,
       ...job,
       codec: this.#codec,
-      check: Promise.all([check, this.#dateCheck]).then(([given]) => withComparison(given, options)),
+      check: Promise.resolve(check).then((given) => withComparison(given, options)),
       count: () => this.#count,
       abort: (reason) => this.#leave(reason),
       onUnverified: cancel,
@@ -111,6 +110,9 @@ export class ScheduledJob {
     this.#seed = chooseSeed(undefined, options);
     this.#resources = termsOf(parts).resources;
     this.#sending = this.#orCancel(this.#open());
+    const checking = options.measured?.checkLongTask?.(signal);
+    const approve = (): unknown => signal.aborted || this.#session?.approve();
+    this.#dateCheck = checking && this.#orCancel(Promise.all([checking, this.#sending]).then(approve));
     this.done = this.#run();
     this.done.catch(() => undefined);
   }
@@ -195,7 +197,7 @@ export class ScheduledJob {
     });
   }
 
-  /** No further task comes. The server hears that only after the date check, because later readers do not make one. */
+  /** No further task comes. The server hears that only after the date check, which no later reader makes. */
   end(): void {
     this.#inTurn(() => this.#dateCheck);
     this.#inTurn((session) => session.end());
@@ -221,6 +223,7 @@ export class ScheduledJob {
       description,
       isMixed,
       isBundled,
+      isProvisional: options.measured?.checkLongTask !== undefined,
       title: options.private ? "" : (options.name ?? "").slice(0, SCHEDULER_LIMITS.titleLength),
       isPrivate: options.private,
       budget: budgetOf(options),

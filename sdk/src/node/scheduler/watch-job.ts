@@ -9,6 +9,9 @@ import { failOnLostLink, failureOf } from "./job-errors.ts";
 import { SchedulerLink } from "./link.ts";
 import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
 
+const WITHHELD =
+  "the job's results are withheld until its date check has passed; if the command that began it was killed, repeat that command";
+
 /**
  * Hands out all results of an existing job, and waits for those that are not there yet. Whatever ends this, the job goes on.
  *
@@ -16,10 +19,11 @@ import { ResultReceiver, type ResultReceiverParts } from "./result-receiver.ts";
  * one that is not in doubt.
  */
 export async function watchScheduledJob(
-  { user, name, isPrivate }: Pick<JobSummary, "isPrivate" | "name" | "user">,
+  { user, name, isPrivate, isProvisional }: Pick<JobSummary, "isPrivate" | "isProvisional" | "name" | "user">,
   parts: ResultReceiverParts,
 ): Promise<void> {
   const { client, validator, options } = parts;
+  if (isProvisional) warn(options, WITHHELD);
   const failed = new AbortController();
   const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
   const abort = (reason: unknown): void => failed.abort(reason);

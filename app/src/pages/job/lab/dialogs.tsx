@@ -1,4 +1,4 @@
-import type { JobReport, JobSummary } from "@conun/sdk/internal/status";
+import type { JobReport, JobSummary, RetryRefusal } from "@conun/sdk/internal/status";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { go } from "../../../browser/place.ts";
@@ -100,11 +100,9 @@ function inQuotaWords(error: unknown): never {
   throw isQuota ? Object.assign(new Error(t.noQuota), { hint: t.noQuotaHint }) : error;
 }
 
-type Refusal = "stream" | "private" | "webAssembly" | "expired";
-
 const retryCommand = (id: string): string => `conun job retry ${id.slice(0, 10)} --failed`;
 
-function refuseRetry(id: string, refusal: Refusal): Promise<void> {
+function refuseRetry(id: string, refusal: RetryRefusal): Promise<void> {
   return ask<void>((modal) => (
     <Confirm {...modal} title={t.cannotRetry}>
       {refusal === "stream" || refusal === "expired" ? (
@@ -154,8 +152,6 @@ export async function confirmRetry(report: JobReport): Promise<void> {
 /** As {@link confirmRetry}. */
 export async function confirmScheduledRetry(report: ScheduledReport): Promise<void> {
   const { scheduled: job } = report;
-  if (job.isBundled || job.isMixed) return refuseRetry(job.name, "stream");
-  if (job.isPrivate) return refuseRetry(job.name, "private");
   const retry = await (await import("../../../data/scheduled-payloads.ts")).prepareRetry(job);
-  return retry.tasks.length === 0 ? refuseRetry(job.name, "expired") : askForRetry(job.name, report, retry);
+  return typeof retry === "string" ? refuseRetry(job.name, retry) : askForRetry(job.name, report, retry);
 }

@@ -29,7 +29,7 @@ import { planText } from "./plan.ts";
 import { type Follower, type ResultSource, watched } from "./source.ts";
 
 const CHECKING_DATE =
-  "the tasks are starting; stay connected for up to five minutes, while this computer checks that their results do not depend on the date";
+  "is starting; stay connected for up to five minutes, while this computer checks that its results do not depend on the date";
 
 export interface Submission extends ResultSource {
   /** In place of `follow`: returns once the server has all tasks. */
@@ -137,7 +137,7 @@ function submission(
       context.out.note(`job ${shortId(id)}`);
       onStored?.();
     };
-    if (measured?.checkLongTask !== undefined) context.out.note(CHECKING_DATE);
+    if (measured?.checkLongTask !== undefined) context.out.note(`job ${shortId(id)} ${CHECKING_DATE}`);
     job.stored().then(announce, () => undefined);
     return job;
   };
