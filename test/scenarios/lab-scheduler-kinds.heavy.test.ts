@@ -1,4 +1,4 @@
-// WebAssembly, private jobs, budgets, spot checks and moving checkpoints, through the scheduler of a real validator.
+// WebAssembly, private jobs, budgets, spot checks, moving checkpoints and GPUs, through the scheduler of a real validator.
 import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -59,6 +59,16 @@ const latePeriods = (years, turns = 500_000_000) =>
 
 /** The date check then takes several times as long as a command's start. */
 const SLOW_TURNS = 10_000_000_000;
+
+/** A worker's settings for an NVIDIA card of 8 GiB, whose device is /dev/zero. */
+function standInGpu(folder: string) {
+  const deviceNodes = [{ path: "/dev/gpu0", hostPath: "/dev/zero" }];
+  const devices = [{ name: "0", containerEdits: { deviceNodes } }];
+  writeFileSync(join(folder, "card.json"), JSON.stringify({ cdiVersion: "0.5.0", kind: "nvidia.com/gpu", devices }));
+  const answers = 'case $1 in *memory.total*) echo "0, GPU-1, 8192, Stand-in";; *driver_version) echo 580.1;; esac';
+  writeFileSync(join(folder, "nvidia-smi"), `#!/bin/sh\n${answers}\n`, { mode: 0o755 });
+  return { PATH: `${folder}:${process.env.PATH}`, CONUN_CONTAINERS_GPUS: "all", CONUN_CONTAINERS_CDI_DIRS: folder };
+}
 
 describeWithEngines("each kind of job in a lab with a scheduler", function () {
   this.timeout(900_000);
@@ -222,5 +232,21 @@ describeWithEngines("each kind of job in a lab with a scheduler", function () {
     const starts = [...out.matchAll(/starting at (\d+)/g)].map(([, step]) => Number(step));
     expect(starts, out).to.have.length(4);
     expect(new Set(starts).size, out).to.equal(4);
+  });
+
+  it("gives a GPU to one task at a time, and only to tasks that ask for it", async () => {
+    const env = { ...standInGpu(lab.computer("card").folder), CONUN_WORK_CORES: "2" };
+    await lab.desktop("trainer", await lab.invite("trainer --machines 1"), { env });
+    const script = "test -e /dev/gpu0 && echo card; read began _ < /proc/uptime; sleep 2; echo $began";
+    const outputs = (name) => [0, 1, 2].map((task) => read(`${name}-out`, `${task}.out`).split("\n"));
+    await ada.run(shell(`${lines("gpu", [1, 2, 3])} --gpus 1`, script));
+    expect(outputs("gpu").map(([first]) => first)).to.deep.equal(["card", "card", "card"]);
+    const starts = outputs("gpu").map(([, began]) => Number(began));
+    expect(Math.max(...starts) - Math.min(...starts)).to.be.at.least(4);
+    await ada.run(shell(lines("cpu", [1, 2, 3]), script));
+    expect(outputs("cpu").flat()).not.to.include("card");
+    for (const more of ["--gpus 2", "--gpus 1 --gpu-memory 16384"]) {
+      expect(await ada.refused(shell(`${lines("large", [1])} ${more}`, script))).to.contain("GPU");
+    }
   });
 });
