@@ -180,6 +180,7 @@ async function serve(): Promise<void> {
   let parser = new FrameParser();
   for (let frame = receive(parser); frame; frame = receive(parser)) {
     send(await answer(frame).catch(failure));
+    runner.collectIfDue();
     // Compiled code may keep its bytes.
     if (frame.kind === Kind.load || frame.payload.length > KEEP_BUFFER_BYTES) parser = new FrameParser();
   }

@@ -170,7 +170,7 @@ export class Runner {
     if (limits.steps < 0n || limits.steps >= 1n << 63n) {
       throw new VmError("bad-limits", "The step limit is not between 0 and 2^63.", "Check the limits.");
     }
-    if (this.#garbage > GARBAGE_BYTES) this.#collect();
+    this.collectIfDue();
     const hadGarbage = this.#garbage > 0;
     try {
       return this.#attempt(program, region, limits, isProbe);
@@ -181,6 +181,11 @@ export class Runner {
     }
     this.#collect();
     return this.#attempt(program, region, limits, isProbe);
+  }
+
+  /** Frees the memory of ended tasks if there is much of it. Call it between tasks, so that the next one need not wait. */
+  collectIfDue(): void {
+    if (this.#garbage > GARBAGE_BYTES) this.#collect();
   }
 
   #attempt(program: CompiledProgram, region: Uint8Array, limits: TaskLimits, isProbe: boolean): TaskResult {
