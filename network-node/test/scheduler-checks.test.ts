@@ -233,13 +233,13 @@ describe("the spot checks of a scheduler's job", function () {
   });
 
   describe("on request", () => {
-    it("checks for the confidence that the job was submitted with, also in a later reader", async () => {
+    it("checks for the confidence that the job was submitted with, and again only on request", async () => {
       await lab.addMachines(right, right);
       const { job } = await run(FEW, { options: { confidence: 0.99 } });
       expect(job.checks.checked).to.equal(FEW);
       await read(job);
-      expect(totalStarts()).to.equal(3 * FEW);
-      await read(job, { share: 0 });
+      expect(totalStarts()).to.equal(2 * FEW);
+      await read(job, { confidence: 0.99 });
       expect(totalStarts()).to.equal(3 * FEW);
     });
 

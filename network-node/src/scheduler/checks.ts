@@ -1,5 +1,5 @@
 // The server's part of spot checks: docs/design/scheduler.md. Clients compare the runs, because it cannot read them.
-import { disputeId, type Finding, type RepeatSettings } from "@conun/sdk/internal/scheduler";
+import { type CheckState, disputeId, type Finding, hasEnded, type RepeatSettings } from "@conun/sdk/internal/scheduler";
 import type { Cluster, Job } from "./cluster.ts";
 import type { StoredResult, TaskSettings } from "./table.ts";
 
@@ -13,14 +13,15 @@ export function checkedJobOf(cluster: Cluster, { row }: Job): Job | undefined {
 export function repetitionOf(
   { table }: Cluster,
   checked: Job,
-  { position, task, avoid, replaces }: RepeatSettings,
+  { position, id: named, task, avoid, replaces }: RepeatSettings,
 ): [task: TaskSettings, input: Uint8Array] | undefined {
-  const id = table.keptInputs.taskAt(checked.row.id, position);
+  const id = position === undefined ? named : table.keptInputs.taskAt(checked.row.id, position);
   const row = id === undefined ? undefined : table.task(id);
   // After a backup was restored, another task may have that position.
-  if (row?.index !== task) return undefined;
-  const placement = { avoid: [...avoid, ...checked.checkState.faulty], replaces: replaces ? position : null };
-  return [{ ...row, ...placement }, table.input(row.id)];
+  if (row?.index !== task || row.job !== checked.row.id) return undefined;
+  const input = table.keptInputs.of(row.id);
+  const placement = { avoid: [...avoid, ...checked.checkState.faulty], replaces: replaces ? (position ?? null) : null };
+  return input && [{ ...row, ...placement }, input];
 }
 
 /** Puts a result in the place of one of the checked job, unless that output was deleted. */
@@ -40,9 +41,21 @@ export function replaceResult(
   cluster.addBytes(checked, position < row.fetched ? "keptBytes" : "outputBytes", added);
 }
 
-/** Stores a difference, or its decision. A faulty machine loses the tasks that it holds. */
+/** Stores what a reader has found. A faulty machine loses the tasks that it holds. */
 export function noteFinding(cluster: Cluster, job: Job, finding: Finding): void {
-  const before = job.checkState;
+  job.checkState = stateAfter(job, finding);
+  cluster.table.saveCheckState(job.row.id, job.checkState);
+  cluster.changedJobs.add(job);
+  if (finding.type !== "decided" || finding.faulty === undefined) return;
+  for (const task of job.assigned) cluster.apply(task, { type: "release", machine: finding.faulty });
+}
+
+function stateAfter({ checkState: before, row }: Job, finding: Finding): CheckState {
+  if (finding.type === "concluded") {
+    // A paused job may go on, so that there would be results which this reader has not seen.
+    const isWhole = hasEnded(row) && !row.isPaused && finding.results === row.results;
+    return isWhole ? { ...before, conclusion: finding.conclusion } : before;
+  }
   const culprit = finding.type === "decided" ? finding.faulty : undefined;
   const faulty = culprit === undefined ? before.faulty : [...new Set([...before.faulty, culprit])];
   const others = before.disputes.filter((dispute) => disputeId(dispute) !== disputeId(finding.dispute));
@@ -50,9 +63,5 @@ export function noteFinding(cluster: Cluster, job: Job, finding: Finding): void 
   // A faulty machine explains every difference in which it takes part.
   const disputes = open.filter(({ machines }) => !machines.some((machine) => faulty.includes(machine)));
   const comparison = finding.type === "found" ? finding.comparison : before.comparison;
-  job.checkState = { ...before, comparison, disputes, faulty };
-  cluster.table.saveCheckState(job.row.id, job.checkState);
-  cluster.changedJobs.add(job);
-  if (culprit === undefined) return;
-  for (const task of job.assigned) cluster.apply(task, { type: "release", machine: culprit });
+  return { ...before, comparison, disputes, faulty, conclusion: undefined };
 }

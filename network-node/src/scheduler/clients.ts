@@ -1,11 +1,18 @@
 // What the scheduler does with its clients' messages, and what it tells them.
-import { type ClientMessage, hasEnded, NO_OFFER, type RefusalCode, WITHDRAWN } from "@conun/sdk/internal/scheduler";
+import {
+  type ClientMessage,
+  DEFAULT_CONFIDENCE,
+  hasEnded,
+  NO_OFFER,
+  type RefusalCode,
+  WITHDRAWN,
+} from "@conun/sdk/internal/scheduler";
 import { enforceBudget } from "./budget.ts";
 import { cancel, close, finishClosing } from "./cancellation.ts";
 import { checkedJobOf, repetitionOf } from "./checks.ts";
 import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
 import { noteFetched } from "./kept-outputs.ts";
-import { obstacleOf, type WaitReason, waitReasonOf } from "./placement.ts";
+import { isHopeless, type WaitReason, waitReasonOf } from "./placement.ts";
 import type { JobRow, TaskSettings } from "./table.ts";
 
 type Message<Type> = Extract<ClientMessage, { type: Type }>;
@@ -50,6 +57,7 @@ export class Clients {
   report(job: Job): void {
     finishClosing(this.#cluster, job);
     for (const [peer, watcher] of job.watchers) this.#reportTo(peer, watcher, job);
+    job.starts.length = 0;
   }
 
   /** Tells clients why their jobs stand still, and ends the jobs of users who were revoked or do not come back. */
@@ -61,8 +69,7 @@ export class Clients {
       finishClosing(cluster, job);
       const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
       if (row.status === "open" && isAbandoned && job.next === undefined) close(cluster, job);
-      // No check waits for a machine that is off.
-      while (row.checks !== null && job.next && obstacleOf(cluster, job)) this.#withdraw(job, job.next.index);
+      if (row.checks !== null) this.#dropHopeless(job);
       if (row.checks !== null && isAbandoned) {
         cancel(cluster, job);
         noteFetched(cluster, job, row.results);
@@ -88,6 +95,8 @@ export class Clients {
       const facts = { isOwn: peer.name === row.user, createdAt: row.createdAt, sampleFrom };
       cluster.send(peer, { type: "checks", job: row.name, ...job.checkState, ...facts });
     }
+    for (const start of peer.name === row.user ? job.starts : [])
+      cluster.send(peer, { type: "started", job: row.name, ...start });
     const results = row.isProvisional ? 0 : row.results;
     const until = Math.min(results, watcher.confirmed + WINDOW);
     for (const { bytes, ...result } of cluster.table.results(row.id, watcher.results, until)) {
@@ -142,7 +151,7 @@ export class Clients {
   }
 
   #open(peer: Peer, { job: name, accepted, fetched, ...settings }: Message<"open">, payload: Uint8Array): Refusal {
-    const { table, now } = this.#cluster;
+    const { table, now, rules } = this.#cluster;
     const stored = table.job(peer.name, name);
     if (stored === undefined && accepted + fetched > 0) return LOST;
     const checked = settings.checks === undefined ? undefined : table.job(peer.name, settings.checks);
@@ -155,6 +164,7 @@ export class Clients {
     if (stored !== undefined && !isSame(stored)) {
       return ["ARGUMENT_INVALID", "You already have another job of this name."];
     }
+    if (!rules.isTrusted() && !settings.isUnchecked) settings.confidence ??= DEFAULT_CONFIDENCE;
     const row = stored ?? table.addJob({ ...settings, user: peer.name, name }, description, now);
     if (!settings.isProvisional && row.status === "open") this.#cluster.load(row).row.isProvisional = 0;
     return this.#attach(peer, row, { accepted, fetched });
@@ -199,7 +209,12 @@ export class Clients {
     const refusal = this.#submit(job, message.index, ...(repetition ?? [LOST_TASK, NOTHING]));
     if (repetition === undefined && !hasEnded(job.row)) this.#withdraw(job, message.index);
     enforceBudget(cluster, job);
+    this.#dropHopeless(job);
     return refusal;
+  }
+
+  #dropHopeless(checks: Job): void {
+    while (checks.next && isHopeless(this.#cluster, checks)) this.#withdraw(checks, checks.next.index);
   }
 
   #submit(job: Job, index: number, task: TaskSettings, input: Uint8Array): Refusal {

@@ -8,6 +8,7 @@ import {
   type Offer,
   RESOURCES,
   type Resources,
+  type TaskStart,
   type ToClient,
   type ToMachine,
 } from "@conun/sdk/internal/scheduler";
@@ -40,6 +41,13 @@ export interface Quota {
   readonly bytes: number;
   /** The jobs of a user whose invitation has ended are cancelled. */
   readonly isRevoked?: boolean;
+}
+
+/** What the lab's administrator decides. It may change at any time. */
+export interface Rules {
+  quotaOf(user: string): Quota;
+  /** Otherwise a job gets the default confidence, and its results wait for their checks. */
+  isTrusted(): boolean;
 }
 
 export interface Account extends StoredBytes {
@@ -89,6 +97,8 @@ export interface Job {
   /** A moving average of its tasks' durations. */
   usualMs: number | undefined;
   readonly watchers: Map<Peer, Watcher>;
+  /** The tasks that the current transaction has started. */
+  readonly starts: TaskStart[];
   /** The machine that is being emptied for its next task, which needs several threads or much memory. */
   reservation: Machine | undefined;
   /** The machines that have declined it, by name. Each is asked again after its time. */
@@ -122,6 +132,8 @@ export interface Machine {
   restsUntil: number;
 }
 
+/** The tasks of a machine return to the queue when it has been away for this long. */
+export const LOST_AFTER_MS = 30_000;
 const STRANDED_AFTER_MS = 300_000;
 
 /** Whether no machine has held a task for so long that none is likely to be free for it. */
@@ -152,12 +164,15 @@ export class Cluster {
   /** The time of the current transaction, in milliseconds since 1970. */
   now: number;
   readonly accounts = new Map<string, Account>();
-  readonly #quotaOf: (user: string) => Quota;
+  readonly rules: Rules;
+  /** When it was read from the table, after a start or a failed commit. */
+  readonly loadedAt: number;
 
-  constructor(table: TaskTable, quotaOf: (user: string) => Quota, now: number) {
+  constructor(table: TaskTable, rules: Rules, now: number) {
     this.table = table;
-    this.#quotaOf = quotaOf;
+    this.rules = rules;
     this.now = now;
+    this.loadedAt = now;
     for (const row of table.liveJobs()) this.load(row);
   }
 
@@ -167,7 +182,8 @@ export class Cluster {
     const account = this.accounts.getOrInsertComputed(row.user, (user) => this.#loadAccount(user));
     const unknown = { next: undefined, usualMs: undefined, reservation: undefined };
     const empty = { share: new Share(), assigned: new Set<TaskRow>(), declined: new Map(), watchers: new Map() };
-    const job: Job = { row, account, saves: new Map(), checkState: JSON.parse(row.checkState), ...empty, ...unknown };
+    const checkState = JSON.parse(row.checkState);
+    const job: Job = { row, account, saves: new Map(), starts: [], checkState, ...empty, ...unknown };
     this.jobs.set(row.id, job);
     row.unwatchedSince ??= this.now;
     this.changedJobs.add(job);
@@ -219,6 +235,14 @@ export class Cluster {
     if (after.status === "finished") this.jobOf(task).saves.delete(task.id);
     if (before.status === "queued" || after.status === "queued") this.findNext(this.jobOf(task));
     return true;
+  }
+
+  /** Has the job's user told of it at the end of the transaction. */
+  noteStart(task: TaskRow, { name }: Machine): void {
+    const job = this.jobOf(task);
+    if (job.row.checks !== null || job.row.isProvisional) return;
+    job.starts.push({ index: task.index, id: task.id, machine: name });
+    this.changedJobs.add(job);
   }
 
   /** Changes the part of its machine that an attempt takes. */
@@ -282,7 +306,7 @@ export class Cluster {
   /** Reads the quotas and the next tasks of mixed jobs again, and lets recent use and machines' refusals fade. */
   refresh(): void {
     for (const account of this.accounts.values()) {
-      const quota = this.#quotaOf(account.user);
+      const quota = this.rules.quotaOf(account.user);
       if (quota.period.from !== account.quota.period.from) {
         account.usedMicros = this.table.usageIn(account.user, quota.period).micros;
       }
@@ -305,7 +329,7 @@ export class Cluster {
   }
 
   #loadAccount(user: string): Account {
-    const quota = this.#quotaOf(user);
+    const quota = this.rules.quotaOf(user);
     const usedMicros = this.table.usageIn(user, quota.period).micros;
     return { user, share: new Share(), quota, usedMicros, reservedMicros: 0, ...this.table.storedBytes(user) };
   }

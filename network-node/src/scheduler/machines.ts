@@ -2,15 +2,13 @@
 import { billedThreadsOf, hasEnded, type MachineMessage } from "@conun/sdk/internal/scheduler";
 import { enforceBudget, restOfBudget } from "./budget.ts";
 import { checkedJobOf, replaceResult } from "./checks.ts";
-import { type Cluster, canAfford, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
+import { type Cluster, canAfford, LOST_AFTER_MS, limitMicrosOf, type Machine, type Peer } from "./cluster.ts";
 import { dispatch, mustGiveWay } from "./placement.ts";
 import { PARTS } from "./share.ts";
 import type { TaskRow } from "./table.ts";
 
 type Message<Type> = Extract<MachineMessage, { type: Type }>;
 
-/** The tasks of a machine return to the queue when it has been away for this long. */
-const LOST_AFTER_MS = 30_000;
 /** A machine enforces time limits. The scheduler withdraws a task if that has not happened after this time more. */
 const GRACE_MS = 60_000;
 /** A machine that lets a task run on gets no tasks for this long, so that the task goes to another one. */

@@ -8,6 +8,7 @@ import {
   fits,
   isStranded,
   type Job,
+  LOST_AFTER_MS,
   type Machine,
   type Save,
 } from "./cluster.ts";
@@ -58,6 +59,15 @@ export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   return hasMachine ? undefined : "machine";
 }
 
+/** Whether a job of checks gives its next task up. It waits only for a machine that may be about to connect again. */
+export function isHopeless(cluster: Cluster, job: Job): boolean {
+  const obstacle = obstacleOf(cluster, job);
+  if (obstacle !== "machine") return obstacle !== undefined;
+  const { loadedAt, machines, now } = cluster;
+  const isAfterRestart = now < loadedAt + LOST_AFTER_MS && (checkedJobOf(cluster, job) as Job).row.createdAt < loadedAt;
+  return !isAfterRestart && !machines.values().some((one) => suits(one, job, job.next as TaskRow));
+}
+
 export interface WaitReason {
   readonly obstacle: Obstacle;
   /** A machine that has declined the job, with its reason. */
@@ -98,6 +108,7 @@ function assign(cluster: Cluster, task: TaskRow, machine: Machine, parts: number
   if (!jobs.has(job))
     cluster.send(peer, { type: "job", job, user, name, isPrivate: isPrivate === 1 }, table.description(job));
   jobs.add(job);
+  if (parts === PARTS) cluster.noteStart(task, machine);
   const isRepeated = task.state.starts > 1;
   cluster.send(
     peer,

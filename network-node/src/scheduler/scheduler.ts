@@ -3,7 +3,7 @@ import { addToBudget } from "./budget.ts";
 import { cancel, close } from "./cancellation.ts";
 import { noteFinding } from "./checks.ts";
 import { Clients } from "./clients.ts";
-import { Cluster, type Job, type Outgoing, type Peer, type Quota } from "./cluster.ts";
+import { Cluster, type Job, type Outgoing, type Peer, type Rules } from "./cluster.ts";
 import type { Database } from "./database.ts";
 import { freeJob, freeOutputs } from "./kept-outputs.ts";
 import { disconnectMachine, expireAttempts, fromMachine } from "./machines.ts";
@@ -39,9 +39,9 @@ export class Scheduler {
   #sweptAt: number;
 
   /** @param now Milliseconds since 1970, from a clock that is never set. */
-  constructor(database: Database, quotaOf: (user: string) => Quota, now: number) {
+  constructor(database: Database, rules: Rules, now: number) {
     this.#database = database;
-    this.#cluster = new Cluster(new TaskTable(database), quotaOf, now);
+    this.#cluster = new Cluster(new TaskTable(database), rules, now);
     this.#clients = new Clients(this.#cluster);
     this.#sweptAt = now;
   }

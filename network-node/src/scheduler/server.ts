@@ -8,14 +8,13 @@ import {
   type ToMachine,
 } from "@conun/sdk/internal/scheduler";
 import { type WebSocket, WebSocketServer } from "ws";
-import type { Outgoing, Peer, Quota } from "./cluster.ts";
+import type { Outgoing, Peer, Rules } from "./cluster.ts";
 import type { Database } from "./database.ts";
 import type { WaitReason } from "./placement.ts";
 import { type Incoming, type Order, Scheduler, SWEEP_MS } from "./scheduler.ts";
 
-export interface SchedulerServerOptions {
+export interface SchedulerServerOptions extends Rules {
   readonly database: Database;
-  quotaOf(user: string): Quota;
   /** Hears why a transaction failed, as on a full disk. All peers then have to connect again. */
   onError(error: unknown): void;
 }
@@ -113,11 +112,11 @@ export class SchedulerServer implements Disposable {
   }
 
   #process(): void {
-    const { database, quotaOf, onError } = this.#options;
+    const { database, onError } = this.#options;
     clearImmediate(this.#turn);
     this.#turn = undefined;
     try {
-      this.#scheduler ??= new Scheduler(database, quotaOf, steadyNow());
+      this.#scheduler ??= new Scheduler(database, this.#options, steadyNow());
       this.#send(this.#scheduler.process(this.#arrivals.splice(0), steadyNow()));
     } catch (error) {
       this.#reset();

@@ -126,6 +126,7 @@ export class SchedulerService implements AsyncDisposable {
     this.#server ??= new SchedulerServer({
       database: this.#database,
       quotaOf: (user) => this.#quotaOf(user),
+      isTrusted: () => this.#options.access.ledger.state.isTrusted,
       onError: (error) => this.#warn("the scheduler could not save its table", error),
     });
     return this.#server;

@@ -10,6 +10,8 @@ type Compute = (number: number) => number;
 type Parts = ConstructorParameters<typeof ScheduledJob>[0];
 
 export const TASK_MICROS = 600_000;
+/** What a machine computes for a task that is to fail. */
+export const FAILURE = Number.NaN;
 export const right: Compute = (number) => 2 * number;
 export const wrong: Compute = (number) => 2 * number + 1_000;
 export const rightOutputs = (tasks: number): string[] => Array.from({ length: tasks }, (_, task) => `${right(task)}`);
@@ -30,6 +32,7 @@ export class CheckedLab implements AsyncDisposable {
   holds = (_task: number, _run: number): boolean => false;
   /** Whether a run reports that it has continued from a checkpoint. */
   isResumed = (_task: number, _run: number): boolean => false;
+  isTrusted = true;
   #url = "";
   #machines = 0;
 
@@ -37,7 +40,7 @@ export class CheckedLab implements AsyncDisposable {
     const onError = (error: unknown): never => {
       throw error;
     };
-    this.#url = this.#opened.use(await serveScheduler(this.database, onError)).url;
+    this.#url = this.#opened.use(await serveScheduler(this.database, onError, () => this.isTrusted)).url;
     return this;
   }
 
@@ -83,6 +86,7 @@ export class CheckedLab implements AsyncDisposable {
     // The checkpoint is that of a machine that computes wrongly.
     if (this.isResumed(task, run))
       return payloads.encode({ ...head, logBytes: 0, resumed: true }, Buffer.from(`${wrong(task)}`), signal);
-    return payloads.encode(head, Buffer.from(`${compute(task)}`), signal);
+    const value = compute(task);
+    return payloads.encode({ ...head, code: Number(Object.is(value, FAILURE)) }, Buffer.from(`${value}`), signal);
   }
 }

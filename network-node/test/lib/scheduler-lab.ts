@@ -196,7 +196,7 @@ export class SimulatedLab {
   restart() {
     for (const side of this.#links.keys()) this.cut(side);
     this.#closed = [];
-    this.scheduler = new Scheduler(this.database, () => this.quota, this.now);
+    this.scheduler = new Scheduler(this.database, { quotaOf: () => this.quota, isTrusted: () => true }, this.now);
   }
 
   /** Makes SQLite refuse to let the database grow, as a full disk does. */

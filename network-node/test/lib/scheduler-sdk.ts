@@ -72,7 +72,9 @@ export class SdkLab implements AsyncDisposable {
     const onError = (error: unknown): never => {
       throw error;
     };
-    const scheduler = this.#opened.use(new SchedulerServer({ database, quotaOf: () => QUOTA, onError }));
+    const scheduler = this.#opened.use(
+      new SchedulerServer({ database, quotaOf: () => QUOTA, isTrusted: () => true, onError }),
+    );
     const routeOf = (url = ""): [Peer, URL] => {
       const [, role, name, path = ""] = /^\/(\w+)\/(\w+)(.*)$/.exec(url) ?? [];
       return [{ role, name } as Peer, new URL(path, this.#url)];

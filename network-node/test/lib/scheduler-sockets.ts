@@ -21,8 +21,8 @@ const KEY = tlsKeyOf({ account: `0x${"01".repeat(32)}` });
 const CERTIFICATE = selfSign(KEY, HOST);
 export const QUOTA = { micros: 1e6 * 3_600e6, period: { from: 0, until: 2 ** 20 }, bytes: 2 ** 30 };
 
-export async function serveScheduler(database: Database, onError: (error: unknown) => void) {
-  const scheduler = new SchedulerServer({ database, quotaOf: () => QUOTA, onError });
+export async function serveScheduler(database: Database, onError: (error: unknown) => void, isTrusted = () => true) {
+  const scheduler = new SchedulerServer({ database, quotaOf: () => QUOTA, isTrusted, onError });
   const server = createServer().on("upgrade", (request, stream, head) => {
     const [, , role, name] = (request.url ?? "").split("/");
     scheduler.accept(request, stream, head, { role, name } as Peer);

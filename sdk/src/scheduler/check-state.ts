@@ -1,13 +1,21 @@
 // What the scheduler remembers of a job's spot checks, so that every reader knows which results are suspect.
 import { z } from "zod";
 import { askScheduler } from "./ask.ts";
-import { type CheckState, comparisonSchema, type Dispute, disputeSchema, machineNameSchema } from "./messages.ts";
+import {
+  type CheckState,
+  comparisonSchema,
+  conclusionSchema,
+  type Dispute,
+  disputeSchema,
+  machineNameSchema,
+} from "./messages.ts";
 
 export const SCHEDULER_FINDINGS_PATH = "/scheduler/findings";
 
 export const findingSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("found"), dispute: disputeSchema, comparison: comparisonSchema }),
   z.object({ type: z.literal("decided"), dispute: disputeSchema, faulty: machineNameSchema.optional() }),
+  z.object({ type: z.literal("concluded"), conclusion: conclusionSchema, results: z.int() }),
 ]);
 
 export type Finding = z.infer<typeof findingSchema>;

@@ -13,6 +13,7 @@ import {
   SCHEDULER_LIMITS,
   type Send,
   type TaskResult,
+  type TaskStart,
   type ToClient,
 } from "./messages.ts";
 
@@ -42,6 +43,7 @@ export type JobSessionOptions = (OwnJob | WatchedJob) & {
   /** Is called when the server has stored further tasks, or knows that no more come. */
   onAccepted?(isSealed: boolean): void;
   onChecks?(notice: CheckNotice): void;
+  onStarted?(start: TaskStart): void;
   /** Is called once, after the last result. */
   onEnd(outcome: JobOutcome): void;
 };
@@ -178,6 +180,9 @@ export class JobSession {
         break;
       case "checks":
         this.#options.onChecks?.(message);
+        break;
+      case "started":
+        this.#options.onStarted?.(message);
         break;
       case "blocked":
         this.#options.onBlocked(message.obstacle, message.detail, message.index);

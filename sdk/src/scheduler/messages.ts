@@ -50,9 +50,10 @@ const resourcesSchema = offerSchema.extend({
 });
 export const machineNameSchema = z.string().max(SCHEDULER_LIMITS.titleLength);
 const repeatSchema = z.object({
-  /** The task's index in the checked job, and the position of its result. */
+  /** The task's index in the checked job. It is found by the position of its result, or by the id in {@link TaskStart}. */
   task: count,
-  position: count,
+  position: count.optional(),
+  id: count.optional(),
   /** The machines that must not run it, besides the faulty ones. */
   avoid: z.array(machineNameSchema).max(2),
   /** Whether the new result takes the place of the old one. */
@@ -72,6 +73,7 @@ export const disputeSchema = z.object({
   /** The second run, as a task of a job of checks. */
   repeat: z.object({ job, index: count }),
 });
+export const conclusionSchema = z.enum(["passed", "unreproducible"]);
 const settingsSchema = z.object({
   /** What lists call the job. */
   title,
@@ -89,7 +91,7 @@ const settingsSchema = z.object({
   checks: job.optional(),
   /** Whether readers check it only on request. */
   isUnchecked: z.boolean().optional(),
-  /** The confidence that its user's readers check for, unless they name another. */
+  /** The confidence that its user's readers check for, unless they name another. An untrusted lab has a default. */
   confidence: z.number().gt(0).lt(1).optional(),
   comparison: comparisonSchema.optional(),
 });
@@ -103,6 +105,7 @@ export const RESOURCES = Object.keys(NO_OFFER) as readonly (keyof Offer)[];
 export type Resources = z.infer<typeof resourcesSchema>;
 export type RepeatSettings = z.infer<typeof repeatSchema>;
 export type StoredComparison = z.infer<typeof comparisonSchema>;
+export type Conclusion = z.infer<typeof conclusionSchema>;
 export type Dispute = z.infer<typeof disputeSchema>;
 export type JobSettings = z.infer<typeof settingsSchema>;
 
@@ -171,6 +174,12 @@ export interface TaskResult {
   readonly isCorrected: 0 | 1;
 }
 
+export interface TaskStart {
+  readonly index: number;
+  readonly id: number;
+  readonly machine: string;
+}
+
 export interface CheckState {
   /** Whether readers check the job only on request. */
   readonly isOff: boolean;
@@ -181,6 +190,8 @@ export interface CheckState {
   readonly disputes: readonly Dispute[];
   /** The machines whose results must be replaced. They get no further task of the job. */
   readonly faulty: readonly string[];
+  /** Set once a reader has ended the checks of the job's confidence, so that later readers need not repeat them. */
+  readonly conclusion?: Conclusion | undefined;
 }
 
 /** What a reader needs in order to check a job. */
@@ -202,6 +213,8 @@ export type ToClient = { readonly job: string } & (
     }
   /** Comes before the first result on each connection, and after each finding. */
   | ({ readonly type: "checks" } & CheckNotice)
+  /** Tells the job's user of a task that is not expected to be short, so that its check can run beside it. */
+  | ({ readonly type: "started" } & TaskStart)
   /** The payload is the output. Of the results that are sent together, the last one needs the reply `fetched`. */
   | ({ readonly type: "result"; readonly needsReply: boolean } & TaskResult)
   /** `index` is that of the job's next task. `detail` names a machine that has declined the job, with its reason. */

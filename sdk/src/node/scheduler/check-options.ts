@@ -21,7 +21,7 @@ export interface CheckTally {
 export const NO_CHECKS: CheckTally = { checked: 0, corrected: 0, micros: 0, suspects: [] };
 
 export interface Checking extends Comparison, Pick<CheckOptions, "confidence" | "onVerdict" | "post" | "share"> {
-  /** With a share or a confidence: whether no result is handed out before the checks have ended. */
+  /** Whether each result waits for the checks that cover it. By default it does with a confidence, but not with a share. */
   readonly wait?: boolean | undefined;
   /**
    * For a reader that uses each result at once, and cannot take it back: the tasks whose results wait for a check of their
@@ -39,6 +39,9 @@ export function requireChecking(check: Checking): void {
   requireConfidence(check.confidence, check.share);
   requireComparison(check);
 }
+
+/** Whether the checks must hold against a dishonest machine, and not only against a faulty one. */
+export const isStrict = ({ confidence, mustConfirm }: Checking): boolean => (confidence ?? mustConfirm) !== undefined;
 
 export const namesComparison = ({ compare, compareIgnore, tolerance }: Comparison): boolean =>
   (compare ?? compareIgnore ?? tolerance) !== undefined;

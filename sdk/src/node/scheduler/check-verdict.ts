@@ -10,6 +10,8 @@ interface Findings extends Pick<CheckTally, "checked" | "corrected"> {
   readonly failures: readonly unknown[];
   readonly isRequested: boolean;
   readonly isUnreproducible: boolean;
+  /** Whether another reader has made the job's checks. */
+  readonly hasPassedEarlier: boolean;
 }
 
 export const UNREPRODUCIBLE = "The program's results change from run to run, so they cannot be checked.";
@@ -28,6 +30,7 @@ function outcomeOf(findings: Findings): [outcome: PoolVerdict["outcome"], messag
   if (findings.isUnreproducible) return ["unreproducible", UNREPRODUCIBLE];
   if (missed > 0) return ["incomplete", `${missed} of the requested checks were not made. ${NO_REPETITION}`];
   if (corrected > 0) return ["corrected", `Other machines have redone the tasks of ${faulty.join(" and ")}.`];
+  if (findings.hasPassedEarlier) return ["passed", "All checks agreed when the results were first read."];
   return checked > 0 ? ["passed", "All checks agree."] : ["unchecked", "No result was checked."];
 }
 
@@ -38,6 +41,15 @@ export const usedUnchecked = (machine: string, tasks: readonly number[]): Error 
     {
       hint: "Tell the lab's administrator. Delete the outputs of this run, and repeat it when that machine is repaired or drained.",
       details: { suspects: [machine], tasks },
+    },
+  );
+
+export const unconfirmedResume = (task: number, difference: string): Error =>
+  failure(
+    "RESULTS_UNVERIFIED",
+    `Task ${task} resumed from a checkpoint, and its check, which started from the beginning, gave another output. ${difference}`,
+    {
+      hint: "That is no sign of a faulty machine. To accept the job's results unchecked, run `conun job get --check 0`.",
     },
   );
 

@@ -296,7 +296,7 @@ export class JobHandle extends OffMarketJob {
     const signal = this.#orClosed(eitherSignal(over, options.signal));
     const following = (options.timeouts ?? options.onAnswer) && this.#followBeside(over, { ...options, signal });
     const asked = options.check === false ? { share: 0 } : options.check;
-    const wait = options.final !== false || asked?.wait;
+    const wait = options.final !== false || asked?.wait === true;
     const check = withComparison({ ...asked, wait, onTally }, this.#work?.options);
     const reading = { ...this.#access, signal, onWarning, check, feed: this.#work?.feed };
     try {

@@ -6,7 +6,7 @@ import { exampleOf, LOG_WARNINGS, type LogWarnings } from "../../logs/warnings.t
 import type { MapOptions } from "../../requester/options.ts";
 import { warn } from "../../requester/request/accept.ts";
 import type { ScheduledResult } from "../../scheduler/decode-result.ts";
-import type { CheckNotice, TaskResult } from "../../scheduler/messages.ts";
+import type { CheckNotice, TaskResult, TaskStart } from "../../scheduler/messages.ts";
 import { type Checking, type CheckTally, NO_CHECKS, requireChecking } from "./check-options.ts";
 import { SpotChecks, type SpotChecksParts } from "./spot-checks.ts";
 
@@ -65,6 +65,11 @@ export class ResultReceiver implements AsyncDisposable {
     this.#noted = this.#noted.then(note).catch(abort);
   }
 
+  /** @param number The task's, as its user knows it. */
+  noteStart(number: number, start: TaskStart): void {
+    this.#noted = this.#noted.then(() => this.#checks?.noteStart(number, start)).catch(this.#parts.abort);
+  }
+
   /**
    * @param number The task's, as its user knows it. Undefined if nobody wants the result.
    * @returns Rejects unless this result and all before it were handed out, or are withheld by the checks.
@@ -73,10 +78,12 @@ export class ResultReceiver implements AsyncDisposable {
     const { abort, codec, onArrived, signal } = this.#parts;
     const deliver = async (): Promise<void> => {
       await this.#noted;
-      if (number === undefined || signal.aborted) return;
+      if (signal.aborted) return;
+      const checks = this.#checks as SpotChecks;
+      if (number === undefined) return checks.receive(received.index, undefined);
       const { result, warnings } = await codec.decodeResult(number, received, encoded);
       if (result.kind === "halted" && result.code === 0) this.#warnOf(number, warnings);
-      await (this.#checks as SpotChecks).receive({ number, received, encoded }, result);
+      await checks.receive(received.index, [{ number, received, encoded }, result]);
       await onArrived?.(result);
     };
     const delivery = this.#delivering(deliver).catch(abort);

@@ -86,7 +86,10 @@ export class ScheduledJob {
   #sending: Promise<unknown>;
   #onAccepted = (): void => undefined;
   #count = 0;
+  /** The numbers that were taken without a task for the server. */
+  #unsent = 0;
   #micros = 0;
+  #isEnding = false;
   #isSealed = false;
 
   constructor(parts: ScheduledJobParts) {
@@ -102,7 +105,8 @@ export class ScheduledJob {
       ...job,
       codec: this.#codec,
       check: Promise.resolve(check).then((given) => withComparison(given, options)),
-      count: () => this.#count,
+      count: () => this.#count - this.#unsent,
+      isOpen: () => !this.#isEnding,
       abort: (reason) => this.#leave(reason),
       onUnverified: cancel,
       onArrived: (result) => this.#firstFailures?.note(result, this.#count, signal).catch(cancel),
@@ -161,13 +165,13 @@ export class ScheduledJob {
   }
 
   add(input: TaskInput): void {
-    const number = this.skip();
+    const number = this.countTask();
     this.#inTurn((session) => this.#submit(session, number, input));
   }
 
   /** Later tasks wait while its image is stored, so the caller does that first. @returns Its number. */
   addOwn(task: OwnTask): number {
-    const number = this.skip();
+    const number = this.countTask();
     this.#own.set(number, task);
     this.#inTurn((session) =>
       this.#submit(session, number, task.input, task.uploaded).catch((error: unknown) => this.#refuse(number, error)),
@@ -183,6 +187,12 @@ export class ScheduledJob {
 
   /** Takes the next number without adding a task. */
   skip(): number {
+    this.#unsent++;
+    return this.countTask();
+  }
+
+  /** Takes the next number for a task that {@link addAll} reads beyond its count. */
+  countTask(): number {
     return this.#count++;
   }
 
@@ -199,6 +209,7 @@ export class ScheduledJob {
 
   /** No further task comes. The server hears that only after the date check, which no later reader makes. */
   end(): void {
+    this.#isEnding = true;
     this.#inTurn(() => this.#dateCheck);
     this.#inTurn((session) => session.end());
   }
@@ -231,6 +242,7 @@ export class ScheduledJob {
       confidence: options.confidence,
       comparison: storedComparison(options, options.private === true),
       onChecks: (notice) => this.#receiver.noteChecks(notice),
+      onStarted: (start) => this.#receiver.noteStart(this.#numbers.get(start.index) ?? start.index, start),
       onAccepted: (isSealed) => this.#noteAccepted(isSealed),
       onResult: (result, output) => this.#receive(result, output),
       onBlocked: (obstacle, detail, index) => void this.#orCancel(this.#unblock(obstacle, detail, index)),

@@ -2,23 +2,36 @@
 import { failure } from "../../errors/failure.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { warn } from "../../requester/request/accept.ts";
+import { hasFailed } from "../../requester/verify/comparison.ts";
+import { checksFor } from "../../requester/verify/confidence.ts";
 import { disputeId } from "../../scheduler/check-state.ts";
 import type { ScheduledResult } from "../../scheduler/decode-result.ts";
-import type { CheckNotice, Dispute } from "../../scheduler/messages.ts";
+import type { CheckNotice, Conclusion, Dispute, TaskStart } from "../../scheduler/messages.ts";
 import type { FinishedTask, Repetition, Run } from "./check-job.ts";
 import type { Checking, CheckTally } from "./check-options.ts";
-import { defaultSample, NO_SAMPLE, requestedSample, type Sample } from "./check-sample.ts";
-import { NO_REPETITION, UNREPRODUCIBLE, unverified, usedUnchecked, verdictOf } from "./check-verdict.ts";
-import { isComparable, Referee, type RefereeParts } from "./referee.ts";
+import { defaultSample, NO_SAMPLE, RequestedSample, type Round, type Sample } from "./check-sample.ts";
+import {
+  NO_REPETITION,
+  UNREPRODUCIBLE,
+  unconfirmedResume,
+  unverified,
+  usedUnchecked,
+  verdictOf,
+} from "./check-verdict.ts";
+import { Referee, type RefereeParts } from "./referee.ts";
 
 export interface SpotChecksParts extends RefereeParts {
   readonly options: Pick<MapOptions, "onWarning">;
   /** How many tasks the job has so far. */
   readonly count: () => number;
+  /** Whether further tasks may come, perhaps only once the reader has the results so far. */
+  readonly isOpen: () => boolean;
   readonly onResult: (result: ScheduledResult) => Promise<void>;
   /** Hears at once what {@link SpotChecks.finish} will throw. */
   readonly onFailure: (error: unknown) => void;
 }
+
+type Arrival = [run: Run, result: ScheduledResult];
 
 /** Stands for the machines whose checkpoints a result may rest on, which are not known. */
 const ANY_MACHINE = "";
@@ -32,12 +45,14 @@ export class SpotChecks implements AsyncDisposable {
   readonly #options: Checking;
   readonly #referee: Referee;
   readonly #counts = { checked: 0, corrected: 0, missed: 0 };
+  /** The job's tasks whose first result has arrived, or that were withdrawn. */
+  #arrived = 0;
   /** Both are by {@link sourceOf}. */
   readonly #handedOut = new Map<string, FinishedTask[]>();
   readonly #withheld = new Map<string, Run[]>();
   /** The machines that have passed a check. */
   readonly #passed = new Set<string>();
-  /** The tasks whose own checks have passed, if the reader has named tasks to confirm. */
+  /** The tasks whose own checks have passed before their results were handed out. */
   readonly #confirmed = new Set<number>();
   readonly #faulty = new Set<string>();
   /** The open disputes, with the attempts to decide them. */
@@ -48,25 +63,33 @@ export class SpotChecks implements AsyncDisposable {
   /** What the reader waits for at its end. That excludes the repetitions of the default sample. */
   readonly #work = new Set<Promise<void>>();
   readonly #failures: unknown[] = [];
-  #sample: Sample;
-  #holdsAll: boolean;
+  /** Whether the checks are those that the job itself asks for, or stricter ones. */
+  readonly #coversJob: boolean;
+  /** What an earlier reader has found, if this one relies on that. */
+  readonly #conclusion: Conclusion | undefined;
+  /** Whether results wait for the requested checks. */
+  readonly #waits: boolean;
+  readonly #sample: Sample;
   #isUnreproducible = false;
   /** From then on, a repetition that arrives is too late. */
   #isOver = false;
 
   /** @throws ConunError `ARGUMENT_INVALID` if this reader cannot have the checks that it asks for. */
   constructor(parts: SpotChecksParts, given: Checking, notice: CheckNotice) {
-    const ofJob = notice.isOwn && given.share !== 0 ? notice.confidence : undefined;
+    const isDefault = given.share === undefined && given.confidence === undefined;
+    this.#conclusion = isDefault ? notice.conclusion : undefined;
+    const ofJob = notice.isOwn && given.share !== 0 && !this.#conclusion ? notice.confidence : undefined;
     const options = { ...given, confidence: given.confidence ?? ofJob };
     this.#parts = parts;
     this.#options = options;
     this.#referee = new Referee(parts, options, notice);
-    this.#holdsAll = this.#isRequested && options.wait === true;
+    this.#coversJob = (options.confidence ?? 0) >= (notice.confidence ?? 1);
+    this.#waits = this.#isRequested && (options.wait ?? options.confidence !== undefined);
     const { inability } = this.#referee;
     if (this.#isRequested && inability !== undefined) throw failure("ARGUMENT_INVALID", inability);
     const isOff = notice.isOff || options.share === 0 || inability !== undefined;
     const usual = isOff ? NO_SAMPLE : defaultSample(notice.sampleFrom, parts.count);
-    this.#sample = this.#isRequested ? requestedSample(options) : usual;
+    this.#sample = this.#isRequested ? new RequestedSample(options, () => this.#pending) : usual;
     this.note(notice);
   }
 
@@ -85,30 +108,45 @@ export class SpotChecks implements AsyncDisposable {
     }
   }
 
-  /** Hands a result out, unless it must wait. It may check it afterwards. */
-  async receive(run: Run, result: ScheduledResult): Promise<void> {
-    const isCheckable = (): boolean => !this.#faulty.has(result.machine) && isComparable(result);
-    if (this.#options.mustConfirm?.(run.number) && result.check !== "corrected" && isCheckable()) {
-      this.#track(this.#confirm(run).then(() => this.#place(run, result)));
-      return;
-    }
-    await this.#place(run, result);
-    if (isCheckable() && this.#sample.draws(run)) this.#check(run);
+  /** Begins the check of a task that has just started, if it is certain to get one. */
+  noteStart(number: number, start: TaskStart): void {
+    const isCertain = this.#options.mustConfirm?.(number) || this.#sample.expects(start.machine);
+    if (isCertain && !this.#isUnreproducible) this.#referee.job?.repeatBeside(start);
+  }
+
+  /** Takes the first result of a task, or undefined if nobody wants it. */
+  async receive(index: number, arrival: Arrival | undefined): Promise<void> {
+    this.#arrived++;
+    if (arrival === undefined || hasFailed(arrival[1])) this.#referee.job?.withdrawBeside(index);
+    if (arrival !== undefined) await this.#take(...arrival);
+    const { confidence } = this.#options;
+    // The reader may need these results to add further tasks, and a few tasks that never end must not hold them up.
+    this.#startRounds(() => confidence !== undefined && this.#parts.isOpen() && this.#pending <= checksFor(confidence));
   }
 
   /** Call it after the last result. @throws ConunError `RESULTS_UNVERIFIED` if a result stays in doubt. */
   async finish(): Promise<void> {
-    for (const run of this.#sample.takeRest()) this.#check(run);
-    await this.#idle();
+    // Without a confidence, a round draws nothing, and rests on the checks that have begun.
+    if (this.#options.confidence === undefined) await this.#idle();
+    // The tasks of a faulty machine come again, and join further rounds.
+    while (this.#startRounds(() => true) > 0 || this.#work.size > 0) await this.#idle();
     this.#isOver = true;
-    this.#holdsAll &&= this.#failures.length > 0;
-    this.#release();
-    await this.#idle();
-    const found = { faulty: [...this.#faulty], failures: this.#failures, isUnreproducible: this.#isUnreproducible };
-    const verdict = verdictOf({ ...this.#counts, ...found, isRequested: this.#isRequested });
+    const verdict = verdictOf({
+      ...this.#counts,
+      faulty: [...this.#faulty],
+      failures: this.#failures,
+      isUnreproducible: this.#isUnreproducible || this.#conclusion === "unreproducible",
+      isRequested: this.#isRequested || this.#conclusion !== undefined,
+      hasPassedEarlier: this.#conclusion === "passed",
+    });
     if (verdict.outcome === "incomplete") warn(this.#parts.options, verdict.message);
     this.#options.onVerdict?.(verdict);
     if (this.#failures.length > 0) throw this.#failures[0];
+    if (!this.#coversJob || this.#counts.missed > 0) return;
+    // Without this record, a later reader only repeats the checks.
+    this.#referee
+      .reportConcluded(this.#isUnreproducible ? "unreproducible" : "passed", this.#arrived)
+      .catch(() => undefined);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -120,6 +158,10 @@ export class SpotChecks implements AsyncDisposable {
 
   get #isRequested(): boolean {
     return Boolean(this.#options.share || this.#options.confidence);
+  }
+
+  get #pending(): number {
+    return this.#parts.count() - this.#arrived;
   }
 
   #isDisputed(source: string): boolean {
@@ -145,13 +187,46 @@ export class SpotChecks implements AsyncDisposable {
     while (this.#work.size > 0) await Promise.all(this.#work);
   }
 
+  /** Hands a result out, or has it wait for its own check or for its round. A failure is not checked. */
+  async #take(run: Run, result: ScheduledResult): Promise<void> {
+    const isChosen = this.#options.mustConfirm?.(run.number) === true;
+    // Any machine can claim to have resumed, so a confidence needs a check of each such result.
+    const isExempt = hasFailed(result) || (result.resumed && !isChosen && this.#options.confidence === undefined);
+    if (isExempt || this.#faulty.has(result.machine) || this.#isUnreproducible) return this.#place(run, result);
+    const isCertain = isChosen || result.resumed || this.#referee.job?.runsBeside(run.received.index);
+    const isDrawn = isCertain || this.#sample.draws(run);
+    if (!this.#waits && !isChosen) await this.#place(run, result);
+    else if (isDrawn) return void this.#track(this.#check(run).then(() => this.#handOut([run])));
+    if (!isDrawn) return;
+    if (this.#isRequested) this.#track(this.#check(run));
+    else this.#check(run).catch(this.#parts.onFailure);
+  }
+
+  /** @returns Their number. */
+  #startRounds(isDue: (machine: string) => boolean): number {
+    const check = async ({ drawn, others }: Round): Promise<void> => {
+      await Promise.all(drawn.map((run) => this.#check(run)));
+      if (this.#waits) await this.#handOut([...drawn, ...others]);
+    };
+    return this.#sample.takeRounds(isDue).map((round) => this.#track(check(round))).length;
+  }
+
+  async #handOut(runs: readonly Run[]): Promise<void> {
+    for (const run of runs) {
+      // A check that could not be finished has confirmed nothing.
+      if (this.#isOver || (this.#waits && this.#failures.length > 0)) return;
+      await this.#place(run, await this.#referee.decode(run));
+    }
+  }
+
   /** Hands a result out, withholds it, or has its task redone. */
   async #place(run: Run, result: ScheduledResult): Promise<void> {
     const { number, received } = run;
     const source = sourceOf(result);
     if (!this.#isFaulty(source)) {
-      if (this.#holdsAll || this.#isDisputed(source)) return void listOf(this.#withheld, source).push(run);
-      const isSampled = this.#isRequested && this.#passed.has(source) && result.check === "unchecked";
+      if (this.#isDisputed(source)) return void listOf(this.#withheld, source).push(run);
+      const hasPassed = this.#conclusion === "passed" || (this.#isRequested && this.#passed.has(result.machine));
+      const isSampled = hasPassed && result.check === "unchecked" && !hasFailed(result);
       this.#parts.signal.throwIfAborted();
       await this.#parts.onResult(isSampled ? { ...result, check: "sampled" } : result);
     }
@@ -162,61 +237,67 @@ export class SpotChecks implements AsyncDisposable {
 
   /** Hands out the withheld results that need wait no longer. */
   #release(): void {
-    const handOut = async (runs: readonly Run[]): Promise<void> => {
-      for (const run of runs) await this.#place(run, await this.#referee.decode(run));
-    };
-    for (const [machine, runs] of this.#withheld) {
-      if (!this.#holdsAll && !this.#isDisputed(machine)) this.#track(handOut(runs.splice(0)));
+    for (const [machine, runs] of this.#withheld)
+      if (!this.#isDisputed(machine)) this.#track(this.#handOut(runs.splice(0)));
+  }
+
+  /** Resolves when the result has passed, cannot be checked, stays disputed, or is that of a faulty machine. */
+  async #check(first: Run): Promise<void> {
+    const { machine } = first.received;
+    for (let isSettled = false; !isSettled && !this.#faulty.has(machine) && !this.#isUnreproducible;) {
+      const second = await this.#referee.opinion(first, [machine]);
+      if (this.#isOver) return;
+      if (second === undefined) return this.#miss(first);
+      isSettled = true;
+      const compare = async (): Promise<void> => {
+        isSettled = await this.#compare(first, second);
+      };
+      await this.#track(compare());
     }
   }
 
-  #check(first: Run): void {
-    const { machine } = first.received;
-    if (this.#faulty.has(machine)) return;
-    const checking = this.#referee.opinion(first, [machine]).then((second) => {
-      if (this.#isOver) return;
-      if (second !== undefined) this.#track(this.#compare(first, second));
-      else if (this.#isRequested && !this.#faulty.has(machine)) this.#counts.missed++;
-    });
-    if (this.#isRequested) this.#track(checking);
-    else checking.catch(this.#parts.onFailure);
+  #miss({ number, received }: Run): void {
+    // The machine that has redone a task may be the only one that is left.
+    if (this.#faulty.has(received.machine) || received.isCorrected) return;
+    if (this.#isRequested) this.#counts.missed++;
+    else if (this.#options.mustConfirm?.(number))
+      warn(this.#parts.options, `Task ${number} was not checked. ${NO_REPETITION}`);
   }
 
-  /** Resolves when the result has passed its check, cannot be checked, or is part of a dispute. */
-  async #confirm(first: Run): Promise<void> {
-    const second = await this.#referee.opinion(first, [first.received.machine]);
-    if (second !== undefined) await this.#compare(first, second);
-    else if (!this.#isOver) warn(this.#parts.options, `Task ${first.number} was not checked. ${NO_REPETITION}`);
-  }
-
-  async #compare(first: Run, second: Repetition): Promise<void> {
+  /** @returns False if it says nothing about the first run, because the second machine has proved faulty. */
+  async #compare(first: Run, second: Repetition): Promise<boolean> {
     const machines: Dispute["machines"] = [first.received.machine, second.received.machine];
     const difference = await this.#referee.differenceOf(first, second);
     if (difference === undefined) return this.#pass(first);
+    if ((await this.#referee.decode(first)).resumed) throw unconfirmedResume(first.number, difference);
     // One dispute between two machines is enough at a time.
     for (const [dispute, deciding] of this.#disputes) {
       if (!machines.every((machine) => dispute.machines.includes(machine))) continue;
       await deciding;
-      if (this.#disputes.has(dispute)) return;
+      if (this.#disputes.has(dispute)) return true;
     }
-    if (this.#isUnreproducible) return;
-    if (machines.some((machine) => this.#faulty.has(machine))) return this.#check(first);
+    if (this.#isUnreproducible || machines.some((machine) => this.#faulty.has(machine))) return false;
     const dispute = { index: first.received.index, machines, repeat: second.repeat };
-    this.#open(dispute, async () => {
+    let isDecided = true;
+    await this.#open(dispute, async () => {
       await this.#referee.reportFound(dispute);
-      await this.#decide(dispute, [first, second], difference);
+      isDecided = await this.#decide(dispute, [first, second], difference);
     });
+    return isDecided;
   }
 
-  #pass({ number, received }: Run): void {
+  #pass({ number, received }: Run): true {
     this.#counts.checked++;
     this.#passed.add(received.machine);
-    if (this.#options.mustConfirm !== undefined) this.#confirmed.add(number);
+    if (this.#waits || this.#options.mustConfirm?.(number)) this.#confirmed.add(number);
+    return true;
   }
 
-  #open(dispute: Dispute, decide: () => Promise<void>): void {
+  #open(dispute: Dispute, decide: () => Promise<void>): Promise<void> {
+    const deciding = this.#track(decide());
     this.#knownDisputes.add(disputeId(dispute));
-    this.#disputes.set(dispute, this.#track(decide()));
+    this.#disputes.set(dispute, deciding);
+    return deciding;
   }
 
   /** Decides another reader's dispute. This reader may compare more leniently. */
@@ -234,11 +315,12 @@ export class SpotChecks implements AsyncDisposable {
     await (difference === undefined ? this.#close(dispute) : this.#decide(dispute, runs, difference));
   }
 
-  async #decide(dispute: Dispute, runs: [Run, Run], difference: string): Promise<void> {
+  /** @returns False if another dispute has ended this one. */
+  async #decide(dispute: Dispute, runs: [Run, Run], difference: string): Promise<boolean> {
     const { machines } = dispute;
     const ruling = await this.#referee.rule(...runs);
     // One of the machines may have been found faulty meanwhile.
-    if (!this.#disputes.has(dispute)) return;
+    if (!this.#disputes.has(dispute)) return false;
     if (ruling === undefined) {
       throw unverified(`${difference} No third machine could decide between ${machines.join(" and ")}.`, machines);
     }
@@ -249,6 +331,7 @@ export class SpotChecks implements AsyncDisposable {
     if (ruling === "both") this.#stopSampling(difference);
     else if (faulty !== machines[0]) this.#pass(runs[0]);
     await this.#close(dispute, faulty);
+    return true;
   }
 
   async #close(dispute: Dispute, faulty?: string): Promise<void> {
@@ -262,7 +345,7 @@ export class SpotChecks implements AsyncDisposable {
     if (!this.#isUnreproducible) warn(this.#parts.options, `${UNREPRODUCIBLE} ${difference}`);
     // The steps of a workflow have different programs.
     this.#isUnreproducible = this.#options.mustConfirm === undefined;
-    this.#sample = NO_SAMPLE;
+    this.#startRounds(() => true);
   }
 
   #discard(machine: string): void {
@@ -275,6 +358,7 @@ export class SpotChecks implements AsyncDisposable {
     const used = this.#options.mustConfirm === undefined ? [] : handedOut.map(({ number }) => number);
     if (used.length > 0) this.#track(Promise.reject(usedUnchecked(machine, used)));
     else for (const task of [...handedOut, ...take(this.#withheld)]) this.#track(this.#redo(task));
+    this.#startRounds((name) => name === machine);
     this.#release();
   }
 
@@ -288,7 +372,7 @@ export class SpotChecks implements AsyncDisposable {
         faulty,
       );
     }
-    await this.receive(run, await this.#referee.decode(run));
+    await this.#take(run, await this.#referee.decode(run));
     // If that machine has just been found faulty too, the task is being redone again.
     if (this.#faulty.has(run.received.machine)) return;
     this.#redoing.delete(task.number);

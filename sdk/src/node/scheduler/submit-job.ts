@@ -82,7 +82,7 @@ export async function submitJob(
 /** Tells the job of each task as it is read, because their number is not known before. */
 async function* counted(inputs: TaskInputs, job: ScheduledJob): AsyncGenerator<TaskInput> {
   for await (const input of inputs) {
-    job.skip();
+    job.countTask();
     yield input;
   }
 }

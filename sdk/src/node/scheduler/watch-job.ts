@@ -29,7 +29,9 @@ export async function watchScheduledJob(
   const abort = (reason: unknown): void => failed.abort(reason);
   const codec = new JobCodec({ client, validator, name, isPrivate, signal });
   const count = (): number => session.accepted;
-  await using receiver = new ResultReceiver({ ...parts, name, isPrivate, codec, count, signal, abort });
+  let hasAllTasks = false;
+  const job = { name, isPrivate, codec, count, isOpen: () => !hasAllTasks };
+  await using receiver = new ResultReceiver({ ...parts, ...job, signal, abort });
   const ended = Promise.withResolvers<JobOutcome>();
   const session: JobSession = new JobSession({
     user,
@@ -37,6 +39,10 @@ export async function watchScheduledJob(
     onResult: (result, output) =>
       receiver.receive(result.code === WITHDRAWN ? undefined : result.index, result, output),
     onBlocked: (obstacle, detail) => obstacle !== null && warn(options, describeObstacle(obstacle, detail)),
+    onAccepted(isSealed) {
+      hasAllTasks = isSealed;
+    },
+    onStarted: (start) => receiver.noteStart(start.index, start),
     onChecks: (notice) => receiver.noteChecks(notice),
     onEnd: ended.resolve,
   });

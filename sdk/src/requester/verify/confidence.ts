@@ -4,7 +4,7 @@ import { failure } from "../../errors/failure.ts";
 /** A confidence is the least probability of catching a worker that is wrong in this share of its results. */
 export const ERROR_RATE = 0.1;
 
-/** The confidence of a public WebAssembly job outside a trusted lab. */
+/** The confidence of a public WebAssembly job and of a scheduler's job, outside a trusted lab. */
 export const DEFAULT_CONFIDENCE = 0.99;
 /** Thread-seconds of checks that are not worth leaving to audits. */
 const QUICK_SECONDS = 10;

@@ -91,7 +91,13 @@ export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
       tally = added(tally, more);
     };
     const comparison = await comparisonOf(id, flags, context.signal);
-    const check = { ...comparison, share: flags.check, confidence: flags.confidence, wait: !takesCorrections, onTally };
+    const check = {
+      ...comparison,
+      share: flags.check,
+      confidence: flags.confidence,
+      wait: !takesCorrections || undefined,
+      onTally,
+    };
     await watchWithRetries(context, { ...job, client: reader.client }, check, onResult).catch(noteEnd);
   };
   return { id, tasks, names, isPrivate, isWatched: true, follow, goesOn: () => goesOn, checks: () => tally };

@@ -129,7 +129,7 @@ function submission(
       readers: order.readers,
       isDetachable: true,
       isChecked: options.check !== 0,
-      check: { share: options.check, wait: !takesCorrections },
+      check: { share: options.check, wait: !takesCorrections || undefined },
     });
     job.addAll(inputs.read(), inputs.count);
     job.end();
