@@ -1,7 +1,8 @@
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
+import { directoryIfInvited } from "../pools/network-pool.ts";
 import { askAllowance } from "./allowance.ts";
-import { getDirectory, userWithAccount } from "./directory.ts";
+import { userWithAccount } from "./directory.ts";
 
 const recorded = new WeakSet<Client>();
 
@@ -26,12 +27,12 @@ export async function setUpAccount(client: Client, user: string, signal?: AbortS
 /**
  * Has the client's account recorded as its user's, unless it is already. A lab's machines run only such an account's jobs.
  *
- * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`, `CHAIN_UNAVAILABLE`.
+ * @throws ConunError `INVITATION_REFUSED`, `CHAIN_UNAVAILABLE`.
  */
 export async function recordAccount(client: Client, signal: AbortSignal): Promise<void> {
   if (recorded.has(client)) return;
   const { signer, address } = signing(client);
-  const { reader, users = [] } = (await getDirectory(client, { signal })) ?? {};
+  const { reader, users = [] } = (await directoryIfInvited(client, signal)) ?? {};
   if (reader !== undefined && userWithAccount(users, address)?.name !== reader) {
     const signature = await signer.signMessage(accountStatement(client.chainId, reader));
     await askAllowance(client, { purpose: "job", amount: 0n, signature, signal });
