@@ -77,7 +77,7 @@ export class StatusReader {
       );
       const held = heldTasks(jobs, snapshot);
       const scheduled = await this.#scheduled(names, { of: "queue", limit: SCHEDULED_JOBS }, signal);
-      jobs.push(...scheduled.map((job) => queuedJobOf(job, names, workers)));
+      jobs.push(...scheduled.map((job) => queuedJobOf(job, names, workers, scheduled)));
       jobs.sort((a, b) => a.postedAt - b.postedAt);
       const heldOn = (worker: HeardWorker): HeldTasks[] => [
         ...(held.get(worker.operator) ?? []),
@@ -109,7 +109,7 @@ export class StatusReader {
       });
       const scheduled = (await this.#scheduled(snapshot.names, { of: "all", limit: RECENT_POSTINGS }, signal))
         .filter(hasEnded)
-        .map((job) => queuedJobOf(job, snapshot.names, []));
+        .map((job) => queuedJobOf(job, snapshot.names));
       if (scheduled.length === 0) return ofMarket;
       return [...ofMarket, ...scheduled].sort((a, b) => b.postedAt - a.postedAt).slice(0, count);
     });

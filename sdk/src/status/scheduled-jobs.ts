@@ -10,7 +10,13 @@ import type { HeldTasks, QueuedJob, WaitingReason } from "./types.ts";
 const MAX_NAME = 80;
 const MAX_DETAIL = 200;
 
-export function queuedJobOf(job: JobSummary, names: Names, workers: readonly HeardWorker[]): QueuedJob {
+/** @param all The jobs that may keep its machines busy. */
+export function queuedJobOf(
+  job: JobSummary,
+  names: Names,
+  workers: readonly HeardWorker[] = [],
+  all: readonly JobSummary[] = [],
+): QueuedJob {
   const { directory } = names;
   const tasks = countScheduledTasks(job);
   return {
@@ -23,7 +29,7 @@ export function queuedJobOf(job: JobSummary, names: Names, workers: readonly Hea
     postedAt: job.createdAt,
     tasks,
     machines: job.machines.map(({ name }) => shortLine(name, MAX_NAME)).sort(),
-    waitingFor: tasks.waiting === 0 ? [] : reasonsOf(job, names, workers),
+    waitingFor: tasks.waiting === 0 ? [] : reasonsOf(job, names, workers).map((one) => withUsers(one, workers, all)),
     children: [],
   };
 }
@@ -34,6 +40,13 @@ export function scheduledTasksOn({ name: machine }: HeardWorker, jobs: readonly 
     const tasks = machines.find((one) => shortLine(one.name, MAX_NAME) === machine)?.tasks;
     return tasks === undefined ? [] : { jobId: name as JobId, user: shortLine(user, MAX_NAME), tasks };
   });
+}
+
+/** The machines' reports name only the users of the market's jobs. */
+function withUsers(reason: WaitingReason, workers: readonly HeardWorker[], all: readonly JobSummary[]): WaitingReason {
+  const busy = reason.cause === "busy" ? workers.filter(({ name }) => reason.machines.includes(name)) : [];
+  const users = busy.flatMap((worker) => scheduledTasksOn(worker, all)).map(({ user }) => user);
+  return { ...reason, users: [...new Set([...reason.users, ...users])].sort() };
 }
 
 function reasonsOf(
