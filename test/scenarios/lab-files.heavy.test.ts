@@ -61,7 +61,7 @@ describeWithEngines("large files in a lab", () => {
     disks.results.leave(12);
     expect(await laptop.refused(line)).to.contain("DISK_FULL");
     disks.results.leave(16);
-    expect((await laptop.run(line)).log).to.contain("resuming the job");
+    expect((await laptop.run(line)).log).to.contain("resuming its job");
     expect(result().equals(content)).to.equal(true);
     expect(readdirSync(join(laptop.folder, "results/requester")).join()).not.to.contain("download");
   });
@@ -72,7 +72,7 @@ describeWithEngines("large files in a lab", () => {
     const begun = join(lab.computer("one").folder, "data/**/containers/work/*/tmp/begun");
     await until("the task runs", () => globSync(begun).length > 0, { context: () => command.log });
     disks.worker.leave(8);
-    await says(command, /one: .*disk full/);
+    await says(command, /one: .*disk.*full/);
     disks.worker.leave(ROOMY_MIB);
     expect(await command.ended, command.log).to.equal(0);
     expect(result().equals(content)).to.equal(true);
@@ -84,7 +84,7 @@ describeWithEngines("large files in a lab", () => {
     expect(await laptop.refused(line)).to.contain("STORAGE_FULL");
     disks.storage.leave(42);
     const command = laptop.start(line);
-    await says(command, /Storage or a quota is full, so finished outputs wait/);
+    await says(command, /storage or a quota is full, so finished outputs wait/);
     disks.storage.leave(ROOMY_MIB);
     expect(await command.ended, command.log).to.equal(0);
     expect(result().subarray(1).equals(content)).to.equal(true);
@@ -128,9 +128,10 @@ describeWithEngines("large files in a lab", () => {
       "all jobs have ended",
       async () => !/These stay/.test((await laptop.run("conun job storage --free --yes")).out),
     );
-    expect(await laptop.refused(line))
-      .to.contain("error: output not delivered")
-      .and.contain("original command again");
+    const refusal = await laptop.refused(line);
+    expect(refusal, refusal)
+      .to.contain("no longer keeps 1 of the job's results")
+      .and.contain("Repeat the job's command");
     await laptop.run(line);
     expect(result().equals(content)).to.equal(true);
   });

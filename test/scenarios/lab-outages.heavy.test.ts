@@ -11,7 +11,8 @@ describeLanLab("a lab whose machines are switched off", (lab) => {
     const desktop = await job.runningOn(desktops);
     await desktop.switchOff();
     await job.succeeds();
-    expect((await laptop.run("conun status")).out).to.match(new RegExp(`${desktop.name} +off`));
+    const isShownAsOff = async () => new RegExp(`${desktop.name} +off`).test((await laptop.run("conun status")).out);
+    await until("the status says so", isShownAsOff, PATIENCE);
     await desktop.switchOn();
     await startWorker(desktop, "start");
   });

@@ -48,7 +48,7 @@ describeWithEngines("a lab that several users share", () => {
 
     const starts = [];
     for (const job of jobs) {
-      const { out } = await bob.run(`conun job logs ${job} -f`);
+      const { out } = await lab.server.run(`conun job logs ${job} -f`);
       starts.push([...out.matchAll(/time=(\d+)/g)].map(([, ms]) => Number(ms)));
     }
     expect(starts.map(({ length }) => length)).to.deep.equal([10, 10, 10, 8, 1]);
@@ -71,8 +71,8 @@ describeWithEngines("a lab that several users share", () => {
       const { lab, ann, bob } = scene;
       const waiting = map(ann, tasks, "sleep 3000", options);
       const job = await runningJob();
-      expect(await bob.refused(`conun job cancel ${job} --yes`)).to.contain("administrator can stop it");
-      expect(await json(lab.server, `conun job cancel ${job} --yes`)).to.include({ user: "ann", unstopped: 0 });
+      expect(await bob.refused(`conun job cancel ${job} --yes`)).to.contain("only its user and the administrator");
+      expect(await json(lab.server, `conun job cancel ${job} --now --yes`)).to.include({ user: "ann", running: 0 });
       expect(await waiting.ended).not.to.equal(0);
       expect(waiting.log).to.contain("cancelled by the network's administrator");
       expect((await json(ann, "conun status")).queue).to.deep.equal([]);
@@ -103,7 +103,7 @@ describeWithEngines("a lab that several users share", () => {
     const waiting = map(bob, 1, "sleep 60");
     const job = await runningJob();
     await worker.end("SIGKILL");
-    expect(await json(lab.server, `conun job cancel ${job} --yes`)).to.include({ unstopped: 1 });
+    expect(await json(lab.server, `conun job cancel ${job} --now --yes`)).to.include({ running: 0 });
     expect(await waiting.ended).not.to.equal(0);
     expect(waiting.log).to.contain("cancelled by the network's administrator");
     await whenStatus("an empty queue", ({ queue }) => queue.length === 0);

@@ -8,7 +8,7 @@ import { until } from "../lib/until.ts";
 describe("the status of a lab", function () {
   this.timeout(600_000);
 
-  it("names machines, users and reasons, and shows a private job's check to another user", async () => {
+  it("names machines, users and reasons, and has a private job's result wait for its check", async () => {
     await using lab = await startLab();
     const invitation = await lab.invite("desktops --machines 2");
     const env = { CONUN_WORK_CORES: "1", CONUN_RUN_MODE: "always" };
@@ -23,11 +23,13 @@ describe("the status of a lab", function () {
     const shown = async (computer, line) => (await computer.run(`conun ${line}`)).out;
 
     await lab.computer("pc2").run("conun-worker pause");
-    const { jobId } = JSON.parse((await ada.run(`${map} --no-wait --output json -- sleep 9999`)).out);
+    const { jobId } = JSON.parse((await ada.run(`${map} --check 0 --no-wait --output json -- sleep 9999`)).out);
     const id = jobId.slice(0, 10);
-    await until("it runs", async () => /claimed by +pc1 \(busy\)/.test(await shown(bob, `job explain ${id} 0`)));
+    await until("it runs", async () => /^machine +pc1/m.test(await shown(ada, `job explain ${id} 0`)));
     const waiting = bob.start(`${map} --private --out results -- cat`);
-    await says(waiting, "0/1 results in, waiting: pc1: busy with jobs of ada; pc2: paused");
+    await says(waiting, "0/1 results in");
+    const hasReasons = async () => /pc1: busy with jobs of ada.*pc2: paused/s.test(await shown(bob, "status"));
+    await until("the status says why it waits", hasReasons);
     expect(await shown(lab.server, "status")).to.match(
       new RegExp(
         `pc1 +busy +1/1 +2/16 GiB +- +1 of ${id} \\(ada\\)\npc2 +paused +0/1 .*\nada +${id} +sleep .*\nbob +0x\\w+ +- `,
@@ -36,19 +38,17 @@ describe("the status of a lab", function () {
     );
     expect(await shown(bob, "job list --all")).to.match(new RegExp(`^${id} +sleep `, "m"));
     expect(await shown(bob, `job describe ${id}`)).to.match(/^name +sleep$/m);
-    const inHand = async () => (await lab.computer("pc1").run("conun-worker status")).out.includes(`${id} (sleep)`);
+    const inHand = async () => (await lab.computer("pc1").run("conun-worker status")).out.includes(`${id} (ada)`);
     await until("the worker's status names the job", inHand);
 
     await lab.computer("pc2").run("conun-worker resume");
-    await says(waiting, "1/1 results in, waiting: pc1: busy with jobs of ada; pc2: excluded");
-    expect(await shown(ada, "status")).to.match(/^bob +0x.*\n +0x\w{8} +check /m);
-    await lab.server.run(`conun job cancel ${id} --yes`);
+    await says(waiting, "0/1 results in, 1 waiting for checks");
+    await lab.server.run(`conun job cancel ${id} --now --yes`);
     expect(await waiting.ended, waiting.log).to.equal(0);
-    expect(waiting.log).to.not.contain("No machine takes");
-    expect(await shown(ada, "job list --all")).to.match(/ by bob\n {2}0x\w{8} +check /);
+    expect(waiting.out).to.match(/checked +passed; 1 result checked/);
     const { jobs } = JSON.parse(await shown(ada, "job list --all --output json"));
     expect(jobs.flatMap(({ name }) => name ?? [])).to.eql(["sleep"]);
-    expect(await shown(bob, `job describe ${id}`)).to.match(/user +ada\n.*\n0 +stopped .* pc1 released/s);
+    expect(await shown(bob, `job describe ${id}`)).to.match(/user +ada\n.*state +cancelled/s);
 
     await lab.server.run("conun network drain pc1");
     await pc2.end();

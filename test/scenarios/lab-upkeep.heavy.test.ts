@@ -75,9 +75,9 @@ describeWithEngines("a lab's default network and pool", () => {
       await using conun = await Conun.connect();
       const job = await conun.map("${at("examples/primes/primes.wasm")}", ["1000"], { private: true });
       for await (const result of job.results()) console.log(result.text().trim());
-      console.log(Math.round((job.spec.postingDeadline - Date.now() / 1000) / 86400), "days");`;
+      console.log((await job.guarantee()).kind);`;
     expect(await outputOf(process.execPath, ["--conditions=conun-source", write("mine.mjs", script)])).to.equal(
-      "168\n7 days",
+      "168\npool",
     );
   });
 
@@ -87,8 +87,8 @@ describeWithEngines("a lab's default network and pool", () => {
       "steps.toml",
       `lines = "limits"\n[[step]]\nprogram = "${at("examples/primes/primes.wasm")}"\nprivate = true\n`,
     );
-    const { log } = await laptop.run("conun pipeline run steps.toml --yes --verbose");
-    expect(log).to.contain("trust in pool lab; private");
+    const { out } = await laptop.run("conun pipeline run steps.toml --yes --output json");
+    expect(out).to.match(/"isPrivate": ?true/);
   });
 
   it("let the validator's folder stand in for an invitation, and the administrator add a member by hand", async () => {

@@ -16,9 +16,8 @@ describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "p
         shell: "echo started > {log}; sleep 86400"`);
     const jobId = await jobThatLogs(laptop, snakemake, "started");
     const isStopped = async () => {
-      const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
-      const { closed, reserved } = JSON.parse(out);
-      return closed && reserved === "0";
+      const { out } = await laptop.run(`conun job describe ${jobId} --output json`);
+      return JSON.parse(out).state === "cancelled";
     };
     return { snakemake, isStopped };
   }

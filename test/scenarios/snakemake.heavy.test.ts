@@ -65,20 +65,21 @@ describeSnakemake("Snakemake's executor", ["pc1", "pc2"], (newWorkspace) => {
     expect(read("size")).to.equal("600\n");
   });
 
-  it("checks a private job's outputs, but not its logs", async () => {
+  it("checks a private job's outputs by default, but not its logs", async () => {
     const { start, read, exists } = newWorkspace();
     const snakefile = `
       envvars: "CONUN_COMMAND"
       rule all:
-        input: "same", "differs"
+        input: "differs"
       rule same:
         output: "same"
         log: "log"
         shell: "ls /mnt/share | tee {log}; basename $CONUN_COMMAND > {output}"
       rule differs:
+        input: "same"
         output: "differs"
         shell: "ls /mnt/share > {output}"`;
-    const { log } = await failed(start(snakefile, "--conun-check", "1", "--conun-private", "--keep-going"));
+    const { log } = await failed(start(snakefile, "--conun-private"));
     expect(["same", "differs"].filter(exists), log).to.deep.equal(["same"]);
     expect(read("same")).to.equal("conun\n");
     expect(read("log")).to.match(/^pc[12]\n$/);

@@ -19,6 +19,7 @@ export const labJobWords = texts({
     failedTasks: "Failed tasks",
     noResult: "no result",
     notKept: "The server does not have this result.",
+    unchecked: "The result is shown once the job's checks have passed. This command makes them:",
     replay: "To see its error message, run:",
 
     waiting: "Tasks are waiting.",
@@ -84,6 +85,7 @@ export const labJobWords = texts({
     failedTasks: "실패한 일감",
     noResult: "결과 없음",
     notKept: "서버에 이 결과가 없습니다.",
+    unchecked: "결과는 작업의 검사가 끝난 뒤에 보입니다. 이 명령으로 검사하세요:",
     replay: "오류 메시지를 보려면:",
 
     waiting: "일감이 대기 중입니다.",

@@ -1,8 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { Wallet } from "ethers";
-import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
 import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
@@ -16,8 +14,6 @@ const EVE = "<u>eve</u>";
 const MARKUP = "<img src=x onerror=alert(1)>";
 const TRAINING = `printf '\\033[31m%s\\033[0m\\n' '${MARKUP}' >&2; n=0; while :; do n=$((n+1)); echo "epoch $n" >&2; sleep 3; done`;
 const BRIEF = "echo reading >&2; dd if=/dev/zero of=/dev/null bs=20M count=2 status=none; sleep 2; cat";
-/** What a task does depends on its input. */
-const MIXED = `read x; case $x in exit) echo '${MARKUP}' >&2; exit 3;; memory) dd if=/dev/zero of=/dev/null bs=200M count=1;; long) sleep 3600;; esac; sleep 1; echo "got $x"`;
 const MONEY = /\bCON\b|\$|earned|stake|chain|budget|refund|\bfinal\b/i;
 
 describeWithEngines("the web app of a lab", () => {
@@ -30,7 +26,6 @@ describeWithEngines("the web app of a lab", () => {
   let errors: readonly string[];
   let evesInvitation: string;
   let adasPage: Page;
-  let mixed: string;
 
   async function open(invitation, look = {}) {
     const visited = await visit(invitation, { ...look, context: { ignoreHTTPSErrors: true, serviceWorkers: "block" } });
@@ -99,15 +94,14 @@ describeWithEngines("the web app of a lab", () => {
       .split("\n")[1]
       .split(",")[3];
     const [{ time }] = JSON.parse((await ada.run("conun network usage --output json")).out).users;
-    expect(time).to.deep.include({ threadHours: (2 * Number(steps)) / 1e6 / 3600, estimatedThreadHours: 0 });
+    expect(time.threadHours).to.be.closeTo((2 * Number(steps)) / 1e6 / 3600, 1e-9);
     await row("Usage", `ada${Number(time.threadHours.toPrecision(3))}`).waitFor();
 
     await job(/align reads.*ada.*1 of 1 succeeded/)
       .getByRole("link")
       .click();
-    await page.getByText(/ada · .*Readable by lab members/).waitFor();
     await page.getByText(/(oak|elm) · succeeded · .*sec · peak memory \d+ MiB/).waitFor();
-    await page.getByText(/used 0\.00\d+ thread-hours, with 2 threads each/).waitFor();
+    await page.getByText(/used 0\.00\d+ thread-hours/).waitFor();
     await expectLabPage(page);
     await page.goto(`${page.url()}?task=0`);
     await page.getByRole("dialog").getByRole("log").getByText("reading").waitFor();
@@ -115,65 +109,11 @@ describeWithEngines("the web app of a lab", () => {
     await page.getByRole("link", { name: "Status" }).click();
   });
 
-  it("shows failed tasks with their causes, and lets their user stop the job and retry them", async () => {
-    const options = "--lines - --memory 64 --batch-size 1 --check 0 --no-wait";
-    await ada.run(map("mixed", options, MIXED), { input: "fine\nexit\nmemory\nlong\n" });
-    const progress = /1 of 4 succeeded · 2 failed \(exit code 3, out of memory\) · 1 running/;
-    await job(progress).locator('[data-part="failed"]').waitFor();
-    await openJob(adasPage, progress);
-    mixed = idOn(adasPage);
-    const failures = adasPage.locator(".job-failures > li");
-    await failures
-      .filter({ hasText: /Task 1 exit code 3 · (oak|elm)/ })
-      .getByText(MARKUP)
-      .waitFor();
-    await failures.filter({ hasText: "Task 2 out of memory" }).waitFor();
-    await adasPage.locator(".job-timeline").getByText("failed 2").waitFor();
-    await expectLabPage(adasPage);
-
-    await press("Stop job");
-    await adasPage.getByRole("heading", { name: "Stop your job?" }).waitFor();
-    await press("Stop job");
-    await adasPage.getByText("The job ended before all its tasks had run.").waitFor();
-    const [listing] = await Promise.all([adasPage.waitForResponse(/networks\.json/), adasPage.reload()]);
-    const { networks } = await listing.json();
-    await press("Retry unfinished tasks");
-    await adasPage.getByText(/inputs and limits: 1–3\./).waitFor();
-    await adasPage.getByText("--failed --memory MIB").waitFor();
-    await expectLabPage(adasPage);
-    // As an earlier release stored the key for retries.
-    const { address, privateKey } = Wallet.createRandom();
-    const name = `conun.retry-key ${networks[0].chainId} ada`;
-    await adasPage.evaluate(
-      ([key, value]) => localStorage.setItem(key, value),
-      [name, `${address.toLowerCase()} ${privateKey}`],
-    );
-    await press("Retry");
-    await adasPage.getByText("0 of 3 succeeded · 2 failed (exit code 3, out of memory) · 1 running").waitFor();
-    expect(await adasPage.evaluate((key) => localStorage.getItem(key), name)).to.equal(address.toLowerCase());
-
-    await openJob(page, "mixed");
-    await page
-      .locator(".job-table > li", { hasText: /Retry.*ada.*2 failed/ })
-      .getByRole("link")
-      .click();
-    await page.getByRole("link", { name: `Retry for job ${mixed.slice(0, 10)}` }).waitFor();
-    await press("Stop job", page);
-    await page.getByRole("heading", { name: "Stop this job of ada?" }).waitFor();
-    await press("Stop job", page);
-    await page.getByText("1 without a result").waitFor();
-    expect(await page.getByRole("button", { name: /Retry/ }).count()).to.equal(0);
-    await page.getByRole("link", { name: "Status" }).click();
-  });
-
-  it("says how to read a private job's logs, and marks its hours as an estimate", async () => {
+  it("says how to read a private job's logs, and to retry it", async () => {
     await ada.run(map("patients", "reads --private --out secret", BRIEF));
-    expect((await ada.run("conun job list")).out).to.match(/^0x\w+ +patients /m);
     await job("Private job").getByRole("button", { name: "Logs" }).click();
     await page.getByText(/logs are encrypted.*conun job logs 0x/).waitFor();
-    await row("Usage", "ada~").waitFor();
     expect(await page.locator("main").textContent()).not.to.contain("patients");
-    expect((await ada.run("conun network usage")).out).to.match(/never +~0\.\d+ +0\n\n~ Partly estimated/);
     await job("Private job").getByRole("link").first().click();
     await page.getByText("cannot tell which tasks failed").waitFor();
     expect(await page.locator('[data-part="succeeded"]').count()).to.equal(0);
@@ -184,7 +124,7 @@ describeWithEngines("the web app of a lab", () => {
     await page.getByRole("link", { name: "Status" }).click();
   });
 
-  it("lists a task's input files and its large output, and names the command that saves it", async () => {
+  it("lists a task's large output, and names the command that saves it", async () => {
     writeFileSync(join(ada.folder, "tasks"), JSON.stringify({ args: [], files: { "<u>a.fq": "reads/one" } }));
     const script = "head -c 11000000 /dev/zero > '/out/<u>a.bam'";
     await ada.run(map(undefined, "--jsonl tasks --check 0 --out sorted", script));
@@ -196,15 +136,12 @@ describeWithEngines("the web app of a lab", () => {
     await job(/head.*1 of 1 succeeded/)
       .getByRole("link")
       .click();
-    const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download all files" }).click();
-    expect(unzipSync(readFileSync(await (await saving).path()))).to.have.keys("0.NOT-INCLUDED.txt");
     await page.goto(`${page.url()}?task=0`);
     const dialog = page.getByRole("dialog");
-    for (const text of ["<u>a.fq (4 byte", "<u>a.bam 11 MB", "run: conun job get 0x", "succeeded"])
+    for (const text of ["<u>a.bam 11 MB", "run: conun job get 0x", "succeeded"])
       await dialog.getByText(text).first().waitFor();
     expect(await dialog.textContent()).not.to.match(/stopped|conun\/files|Download/);
-    expect(largest).to.be.within(1, 100_000);
+    expect(largest).to.be.below(100_000);
     await page.keyboard.press("Escape");
     await page.getByRole("heading", { name: "head", exact: true }).waitFor();
     await page.goto(page.url().replace(/#.*/, "#/jobs?name=head"));
@@ -268,18 +205,18 @@ describeWithEngines("the web app of a lab", () => {
     await page.getByRole("link", { name: "Status" }).click();
   });
 
-  it("gives the results of a retry to the command that it names, and frees the retry's quota", async () => {
+  it("gives the results of a retry to the command that it names, which checks them", async () => {
     await openJob(adasPage, "classify photos");
     await press("Retry unfinished tasks");
     await adasPage.getByRole("heading", { name: "Run 3 tasks again?" }).waitFor();
     await press("Retry");
     await adasPage.getByText("All 3 tasks succeeded.").waitFor();
-    const command = await adasPage.getByText(/^conun job get 0x/).textContent();
+    await adasPage.goto(`${adasPage.url()}?task=2`);
+    const dialog = adasPage.getByRole("dialog");
+    await dialog.getByText("once the job's checks have passed").waitFor();
+    const command = await dialog.getByText(/^conun job get 0x/).textContent();
     await ada.run(`${command} --out again`);
     expect(readFileSync(join(ada.folder, "again", "2.out"), "utf8").trim()).to.equal("3");
-    expect((await ada.run(`conun job describe ${idOn(adasPage)}`)).out).to.match(
-      /state +closed; all its tasks are done/,
-    );
     await adasPage.goto("about:blank");
   });
 

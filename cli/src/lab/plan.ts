@@ -1,7 +1,7 @@
 /** The plan of a job in a lab: its tasks, their limits, the quota, and who can read the data. */
 import { duration } from "@conun/cli-kit/internal";
 import { weiOfThreadMicros } from "@conun/sdk/internal";
-import { billedThreadsOf } from "@conun/sdk/internal/scheduler";
+import { billedThreadsOf, checksFor } from "@conun/sdk/internal/scheduler";
 import type { Names } from "@conun/sdk/internal/status";
 import { SAMPLE, type TaskTerms } from "@conun/sdk/internal/streams";
 import { decodeExtension } from "@conun/sdk/protocol";
@@ -62,22 +62,27 @@ export function scheduledPlan(plan: ScheduledPlan, names: Names): string {
     ["tasks", `${tasks.toLocaleString("en")}, for pool ${names.pool(names.directory?.pool?.id ?? 0)}`],
     ["limits", `${space} per task, for at most ${duration(resources.seconds)}`],
     ...(plan.isDeterministic ? [] : MAY_DIFFER),
-    ["quota", `${usageText(mostUsage(plan), "up to")}; only the time used counts`],
+    [
+      "quota",
+      `${usageText(mostUsage(plan, names.directory?.machines.length ?? 0), "up to")}; only the time used counts`,
+    ],
     ["checks", sampleText(plan)],
     ["data", readers === undefined ? scheduledDataText(false) : `private; only you and ${readers} can read it`],
   ]);
 }
 
 /** The wei that the tasks and their planned checks use if each reaches its time limit, within the budget. */
-function mostUsage({ tasks, share, resources, budget }: ScheduledPlan): bigint {
-  const checks = share === undefined ? Math.floor(tasks / SAMPLE.tasks) : Math.ceil(share * tasks);
+function mostUsage({ tasks, share, confidence, resources, budget }: ScheduledPlan, machines: number): bigint {
+  const ofShare = share === undefined ? Math.floor(tasks / SAMPLE.tasks) : Math.ceil(share * tasks);
+  const checks = Math.min(tasks, ofShare + (confidence === undefined ? 0 : machines * checksFor(confidence)));
   const most = BigInt(tasks + checks) * weiOfThreadMicros(billedThreadsOf(resources) * resources.seconds * 1e6);
   return budget !== undefined && budget < most ? budget : most;
 }
 
 function sampleText({ tasks, share, confidence }: ScheduledPlan): string {
   if (share === 0) return "spot checks are off";
-  if (confidence !== undefined) return `another machine repeats enough tasks for a confidence of ${confidence}`;
+  if (confidence !== undefined)
+    return `another machine repeats up to ${checksFor(confidence)} tasks of each, for a confidence of ${confidence}; results wait for that`;
   if (share !== undefined) return `another machine repeats at least ${count(Math.ceil(share * tasks), "task")}`;
   if (tasks < SAMPLE.tasks) return `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`;
   return `another machine repeats up to ${count(Math.floor(tasks / SAMPLE.tasks), "task")}`;

@@ -84,7 +84,7 @@ export class Clients {
     const isSealed = row.status !== "open";
     if (watcher.accepted < row.tasks || watcher.isSealed !== isSealed) {
       // A client that leaves once its tasks are stored must first hear that they cannot be paid.
-      const reason = waitReasonOf(cluster, job);
+      const reason = job.share.units > 0 ? undefined : waitReasonOf(cluster, job);
       if (reason?.obstacle === "quota") this.#tellObstacle(peer, watcher, job, reason);
       cluster.send(peer, { type: "accepted", job: row.name, count: row.tasks, isSealed });
       Object.assign(watcher, { accepted: row.tasks, isSealed });
@@ -108,6 +108,7 @@ export class Clients {
       isCancelled: row.status === "cancelled",
       isOverBudget: row.isOverBudget === 1,
       isPaused: row.isPaused === 1,
+      isRevoked: job.account.quota.isRevoked === true,
     };
     const isByAdministrator = row.isStoppedByAdministrator === 1;
     cluster.send(peer, { type: "ended", job: row.name, ...ending, isByAdministrator, results });

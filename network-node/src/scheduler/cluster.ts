@@ -114,6 +114,8 @@ export interface Attempt {
   isBackground?: boolean;
   /** Its running time, as its machine has last reported it. */
   micros: number;
+  /** Whether it has ended, and its output waits for room in storage. */
+  lacksRoom?: boolean | undefined;
 }
 
 export interface Machine {

@@ -41,6 +41,7 @@ export function fromMachine(cluster: Cluster, peer: Peer, message: MachineMessag
   if (message.type === "result") finish(cluster, machine, task, message, payload);
   else if (message.type === "running") {
     attempt.micros = message.micros;
+    attempt.lacksRoom = message.lacksRoom;
     if (message.savedSeconds !== undefined) noteSave(cluster, machine, task, message.savedSeconds);
     enforceBudget(cluster, cluster.jobOf(task));
   } else if (message.type === "decline") decline(cluster, machine, task, message.reason);

@@ -76,6 +76,9 @@ export interface WaitReason {
 
 /** Why a job stands still. Undefined while a task of it runs, or only waits for its turn. */
 export function waitReasonOf(cluster: Cluster, job: Job): WaitReason | undefined {
+  const lacksRoom = ({ id, state }: TaskRow): boolean =>
+    cluster.machines.get(state.machines[0] as string)?.attempts.get(id)?.lacksRoom === true;
+  if (job.assigned.values().some(lacksRoom)) return { obstacle: "room", detail: undefined };
   const obstacle = job.share.units > 0 ? undefined : obstacleOf(cluster, job);
   const [detail] = job.declined.entries().map(([machine, { reason }]) => `${machine}: ${reason}`);
   return obstacle && { obstacle, detail };

@@ -113,7 +113,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
     name: machine,
     tasks: length,
   }));
-  const { disputes, faulty }: CheckState = JSON.parse(row.checkState);
+  const { confidence, conclusion, disputes, faulty }: CheckState = JSON.parse(row.checkState);
   const isOwn = user === caller?.name;
   const { obstacle, detail } = server.waitReasonOf(id) ?? {};
   return {
@@ -131,6 +131,7 @@ function summaryOf(row: JobRow, { caller, table, server }: Query): JobSummary {
       title,
       status,
       hasSuspects: disputes.length + faulty.length > 0,
+      awaitsChecks: confidence !== undefined && conclusion === undefined,
       createdAt: Math.floor(row.createdAt / 1000),
     },
     ...{ tasks, results, failed, micros: row.micros + row.checkMicros, machines, obstacle },

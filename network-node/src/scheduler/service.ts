@@ -58,11 +58,12 @@ export class SchedulerService implements AsyncDisposable {
     this.#paying = this.#keepPaying();
   }
 
-  /** The validator that schedules: the first one of a trusted lab. Results do not wait for checks, so other networks have none. */
+  /** The validator that schedules: a lab's first one. Without machines, a pool that is not trusted has only the market's workers. */
   get host(): Seat | undefined {
     const { access, roster } = this.#options;
-    const { closed, isTrusted, pool } = access.ledger.state;
-    return access.wasRead && closed && isTrusted && pool !== undefined ? roster.seats[0] : undefined;
+    const { closed, isTrusted, machines, pool } = access.ledger.state;
+    const isLab = closed && pool !== undefined && (isTrusted || machines.size > 0);
+    return access.wasRead && isLab ? roster.seats[0] : undefined;
   }
 
   /** Whether it takes connections. */

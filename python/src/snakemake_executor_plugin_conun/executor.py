@@ -157,19 +157,20 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self.logger.warning(f"Job {job.jobid} ({job.name}) {text}")
 
     def _run(self, info: Any, task: Task, later: list[Any], internal: set[Any]) -> None:
-        is_checked = random.SystemRandom().random() < self._settings.check
+        share = self._settings.check
+        checks = [] if share is None else [f"--check={int(random.SystemRandom().random() < share)}"]
         try:
-            self._run_task(info, task, is_checked)
+            self._run_task(info, task, checks)
             while later:
                 task, later = self._next_task(info.job, later, internal)
-                self._run_task(info, task, is_checked)
+                self._run_task(info, task, checks)
         finally:
             remove_files(internal)
 
-    def _run_task(self, info: Any, task: Task, is_checked: bool) -> None:
+    def _run_task(self, info: Any, task: Task, checks: list[str]) -> None:
         result = task.folder / "results" / RESULT
         ignored = f"logs/*,{FOLDER}/*,{RECEIVED}"
-        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", f"--compare-ignore={ignored}"]
+        receiving = [f"--out={result.parent}", *checks, f"--compare-ignore={ignored}"]
 
         def on_posted(job_id: str, number: int | None) -> None:
             info.external_jobid = job_id

@@ -15,7 +15,7 @@ from .software import container_of
 def require_usable_settings(workflow: Any, settings: ExecutorSettings) -> None:
     if os.name != "posix":
         raise WorkflowError("On Windows, run `snakemake --executor conun` in WSL.")
-    if not 0 <= settings.check <= 1:
+    if not 0 <= (settings.check or 0) <= 1:
         raise WorkflowError("--conun-check must be from 0 to 1.")
     if workflow.remote_execution_settings.immediate_submit:
         raise WorkflowError("--immediate-submit cannot work: Snakemake must stay to fetch each job's outputs.")

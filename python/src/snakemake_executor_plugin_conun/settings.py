@@ -34,7 +34,10 @@ class ExecutorSettings(ExecutorSettingsBase):  # type: ignore[misc]
     pool: Optional[str] = field(default=None, metadata={"help": "Pool that runs the jobs (default: the network's)."})
     budget: Optional[str] = field(default=None, metadata={"help": "Maximum cost of each job, in CON."})
     private: bool = field(default=False, metadata={"help": "Encrypt the jobs to the pool's members."})
-    check: float = field(default=0.0, metadata={"help": "Share of jobs that another worker runs again, from 0 to 1."})
+    check: Optional[float] = field(
+        default=None,
+        metadata={"help": "Share of jobs that another worker runs again (default: 1 in an untrusted lab, else 0)."},
+    )
 
     def flags(self) -> list[str]:
         """For `conun job map`."""

@@ -28,7 +28,7 @@ export async function partiesOf(
 /** The pool whose workers run the tasks of a lab's scheduler; 0 if there is none. */
 export async function scheduledPool(client: Client, signal: AbortSignal): Promise<number> {
   const directory = await getDirectory(client, { signal });
-  return (directory?.trusted && directory.pool?.id) || 0;
+  return (directory?.scheduler && directory.pool?.id) || 0;
 }
 
 /** In lower case. */

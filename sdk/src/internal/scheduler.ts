@@ -8,7 +8,7 @@ export { wholeOf } from "../private/blobs.ts";
 export { openJobEnvelope } from "../private/scheduled.ts";
 export { roundSteps } from "../private/spec.ts";
 export { isStatementJob, STATEMENT_PROGRAM } from "../protocol/statement-job.ts";
-export { DEFAULT_CONFIDENCE } from "../requester/verify/confidence.ts";
+export { checksFor, DEFAULT_CONFIDENCE } from "../requester/verify/confidence.ts";
 export {
   disputeId,
   type Finding,

@@ -20,5 +20,5 @@ export { StreamEngine } from "../requester/streams/engine.ts";
 export { canAppend } from "../requester/streams/lab.ts";
 export type { StreamParts } from "../requester/streams/types.ts";
 export type { ScheduledResult } from "../scheduler/decode-result.ts";
-export { honours, isSchedulable, schedulerOf } from "../scheduler/eligibility.ts";
+export { honours, isSchedulable, schedulerFor, schedulerOf } from "../scheduler/eligibility.ts";
 export { newJobId } from "../scheduler/job-session.ts";

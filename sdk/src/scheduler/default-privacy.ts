@@ -1,7 +1,7 @@
 import type { Client } from "../client/client.ts";
 import { directoryIfInvited } from "../pools/network-pool.ts";
 import type { MapOptions } from "../requester/options.ts";
-import { honours, schedulerOf } from "./eligibility.ts";
+import { honours, schedulerFor } from "./eligibility.ts";
 
 /**
  * For a caller that can only post to the market, where all members of a lab could read the job. If the lab's scheduler would
@@ -12,5 +12,7 @@ import { honours, schedulerOf } from "./eligibility.ts";
 export async function withLabPrivacy<Options extends MapOptions>(client: Client, options: Options): Promise<Options> {
   if (options.private !== undefined || !honours({ isDeterministic: true }, options)) return options;
   const directory = await directoryIfInvited(client, options.signal);
-  return schedulerOf(directory, options.pool) === undefined ? options : { ...options, private: true };
+  return schedulerFor(directory, { isDeterministic: true }, options) === undefined
+    ? options
+    : { ...options, private: true };
 }

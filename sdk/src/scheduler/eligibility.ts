@@ -28,8 +28,14 @@ const LOCAL = /^(allowSecret|signal|on(?!NoQuorum)[A-Z].*)$/;
 const isSet = (value: unknown): boolean =>
   typeof value === "object" && value !== null ? Object.values(value).some(isSet) : value !== undefined;
 
-export function honours({ isDeterministic }: Pick<ProgramTraits, "isDeterministic">, options: MapOptions): boolean {
-  const isProvable = isDeterministic && options.private !== true;
+type Traits = Pick<ProgramTraits, "isDeterministic">;
+
+/** Whether anybody could refute a wrong result on chain, if the job were on the market. */
+const canBeProved = ({ isDeterministic }: Traits, options: Pick<MapOptions, "private">): boolean =>
+  isDeterministic && options.private !== true;
+
+export function honours(traits: Traits, options: MapOptions): boolean {
+  const isProvable = canBeProved(traits, options);
   const isHarmless = (name: string, value: unknown): boolean =>
     name === "timeouts" && isProvable
       ? options.timeouts?.verify === undefined
@@ -49,3 +55,11 @@ export function isSchedulable(traits: ProgramTraits, options: MapOptions): boole
 /** The validator with the scheduler of a job's pool, if there is one. */
 export const schedulerOf = (directory: Directory | undefined, pool: MapOptions["pool"]): string | undefined =>
   isNetworkPool(directory, pool) ? directory?.scheduler : undefined;
+
+/** The validator whose scheduler takes this kind of work. Provable work stays on the market, unless the machines are trusted. */
+export const schedulerFor = (
+  directory: Directory | undefined,
+  traits: Traits,
+  options: Pick<MapOptions, "pool" | "private">,
+): string | undefined =>
+  directory?.trusted === true || !canBeProved(traits, options) ? schedulerOf(directory, options.pool) : undefined;

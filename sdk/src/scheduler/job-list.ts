@@ -52,6 +52,8 @@ export interface JobSummary {
   readonly micros: number;
   /** Whether its spot checks have found a faulty machine, or a difference that is not decided. */
   readonly hasSuspects: boolean;
+  /** Whether it has a confidence, and no reader has ended those checks yet. */
+  readonly awaitsChecks: boolean;
   /** The machines that hold its tasks. */
   readonly machines: readonly { readonly name: string; readonly tasks: number }[];
   readonly obstacle?: Obstacle | undefined;

@@ -29,7 +29,7 @@ interface WatchedJob {
 }
 
 export type JobOutcome =
-  | { readonly isCancelled: boolean; readonly isByAdministrator?: true }
+  | { readonly isCancelled: boolean; readonly isByAdministrator?: true; readonly isRevoked?: true }
   | { readonly refusal: string; readonly code: RefusalCode };
 
 export type JobSessionOptions = (OwnJob | WatchedJob) & {
@@ -200,8 +200,9 @@ export class JobSession {
     if (message.isPaused)
       return { refusal: "The job has used up its budget, and is paused.", code: "RUN_OUT_OF_BUDGET" };
     if (message.isOverBudget) return { refusal: "The job has used up its budget.", code: "BUDGET_TOO_SMALL" };
-    const { isCancelled, isByAdministrator } = message;
-    if (missed <= 0) return { isCancelled, ...(isByAdministrator && { isByAdministrator }) };
+    const { isCancelled, isByAdministrator, isRevoked } = message;
+    if (missed <= 0)
+      return { isCancelled, ...(isByAdministrator && { isByAdministrator }), ...(isRevoked && { isRevoked }) };
     const refusal = `The server no longer keeps ${missed} of the job's results, which were fetched or freed earlier.`;
     return { refusal, code: "JOB_UNKNOWN" };
   }

@@ -34,7 +34,7 @@ export interface MachineTask extends Resources {
 export interface TaskRun {
   stop(): void;
   /** Undefined while its program is being loaded. */
-  progress(): { readonly micros: number; readonly savedSeconds: number | undefined } | undefined;
+  progress(): Omit<Extract<MachineMessage, { type: "running" }>, "task" | "type"> | undefined;
 }
 
 interface Result {

@@ -147,7 +147,14 @@ export const machineMessageSchema = z.discriminatedUnion("type", [
     isFailure: z.boolean().optional(),
   }),
   /** Is repeated while a long task runs, with its time so far, and the running time of its checkpoint in storage. */
-  z.object({ type: z.literal("running"), task: count, micros: count, savedSeconds: z.number().min(0).optional() }),
+  z.object({
+    type: z.literal("running"),
+    task: count,
+    micros: count,
+    savedSeconds: z.number().min(0).optional(),
+    /** Whether it has ended, and storage has no room for its output. */
+    lacksRoom: z.boolean().optional(),
+  }),
   /** The machine returns a task that has waited too long, or because it stops. */
   z.object({ type: z.literal("release"), task: count }),
   /** The machine returns a task that it has failed to run, or that its owner does not allow. */
@@ -156,8 +163,8 @@ export const machineMessageSchema = z.discriminatedUnion("type", [
 
 export type MachineMessage = z.infer<typeof machineMessageSchema>;
 
-/** Why a job's next task cannot start: the user's thread time, their unfetched results, or no machine that suits it. */
-export type Obstacle = "quota" | "storage" | "machine";
+/** Why a job stands still: the user's thread time, their unfetched results, no suitable machine, or no room for an output. */
+export type Obstacle = "quota" | "storage" | "machine" | "room";
 
 export type RefusalCode =
   "ARGUMENT_INVALID" | "BUDGET_TOO_SMALL" | "JOB_PRIVATE" | "JOB_UNKNOWN" | "QUOTA_EXCEEDED" | "RUN_OUT_OF_BUDGET";
@@ -230,6 +237,8 @@ export type ToClient = { readonly job: string } & (
       readonly isOverBudget: boolean;
       readonly isByAdministrator: boolean;
       readonly isPaused: boolean;
+      /** Whether the invitation of the job's user has ended. */
+      readonly isRevoked: boolean;
       readonly results: number;
     }
   | { readonly type: "refused"; readonly code: RefusalCode; readonly message: string }

@@ -86,7 +86,7 @@ export async function setUpInvited(
   } else {
     out.note("setting this machine up");
     const directory = await reading(context, (client) => getDirectory(client, context));
-    if (directory?.scheduler === undefined) await drawMachineStake(context);
+    if (directory?.scheduler === undefined || !directory.trusted) await drawMachineStake(context);
   }
   out.note(machine === undefined ? await nextSteps(context) : await untilInPool(context, machine));
   const { config } = context.loaded;

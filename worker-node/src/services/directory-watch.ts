@@ -66,6 +66,10 @@ export class DirectoryWatch extends Component<DirectoryWatchParts> implements Ne
     return this.current?.scheduler !== undefined && this.machine !== undefined;
   }
 
+  get mayAvoidMarket(): boolean {
+    return this.isScheduled && this.isTrusted;
+  }
+
   /** The user who pays for jobs from an account. */
   userOf(account: string): DirectoryUser | undefined {
     return this.#users.get(account.toLowerCase());

@@ -34,7 +34,7 @@ export class MarketNeed extends Component<MarketNeedParts> implements Service {
     this.#firstMarketBlock ??= marketBlock;
     // After a restore from a backup, the bookmark may be ahead of the chain and of its new jobs.
     const isRead = marketBlock <= this.#readBlock && this.#readBlock <= block && marketBlock === this.#firstMarketBlock;
-    this.#hasArisen = !directory.isScheduled || !isRead || hasOwnNeed();
+    this.#hasArisen = !directory.mayAvoidMarket || !isRead || hasOwnNeed();
     if (this.#hasArisen) this.#arisen.resolve();
     else this.quietBlock = block;
     return this.#hasArisen;

@@ -70,7 +70,7 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
   /** Undefined while the worker needs no profile, or cannot pay for one. */
   #place(): Place | undefined {
     const { account, config, directory, pools } = this.parts;
-    if (directory.isScheduled) return "directory";
+    if (directory.mayAvoidMarket) return "directory";
     const { owner, gas } = account.state;
     return pools.isMember && gas >= config.gas.min_balance ? owner : undefined;
   }

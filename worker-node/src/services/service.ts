@@ -37,8 +37,8 @@ export interface Service {
 export interface NetworkFacts {
   /** The block and the Unix milliseconds of the directory's last answer, and why a later request has failed. */
   readonly contact: { readonly block: number; readonly seenAt: number; readonly error: string | undefined } | undefined;
-  /** Whether this worker is one of the machines of a lab that has a scheduler. */
-  readonly isScheduled: boolean;
+  /** Whether a lab's scheduler gives this machine its ordinary work, so that it needs no stake before a job of the market comes. */
+  readonly mayAvoidMarket: boolean;
   readonly isClosed: boolean;
   /** Whether it is closed, and has a pool of its own machines. */
   readonly isLab: boolean;

@@ -26,7 +26,7 @@ export class StakeOnDemand extends Component<Parts> implements Service {
     const { directory, market } = this.parts;
     if (!this.#isLacking || steadyNow() < this.#notBefore) return;
     const hasMarketJob = [...market.jobs].some((job) => !isStatementJob(job) && isUnfinished(job));
-    if (hasMarketJob || !directory.isScheduled) void this.#draw();
+    if (hasMarketJob || !directory.mayAvoidMarket) void this.#draw();
   }
 
   get #isLacking(): boolean {

@@ -25,7 +25,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "share",
   ],
   confidence: [
-    "probability that the checks catch a worker that is wrong in a tenth of its results; WebAssembly only, and without checkpoints if given (default: 0.99, except in a trusted lab)",
+    "probability that the checks catch a worker that is wrong in a tenth of its results; for WebAssembly, which then has no checkpoints on the market, and for any job in a lab (default: 0.99, except in a trusted lab)",
     "probability",
   ],
   window: [

@@ -16,7 +16,7 @@ import { estimateOptions } from "./options.ts";
 import { warnOnce } from "./plan/warnings.ts";
 import { updateRecord } from "./record/record.ts";
 import { detached, left } from "./results/collect.ts";
-import { scheduledOptions } from "./scheduler/choose.ts";
+import { confidenceIn, scheduledOptions } from "./scheduler/choose.ts";
 import { tallyText, trustText, waitingLimit } from "./scheduler/source.ts";
 import { tell, tellResult, usageFields } from "./stream-events.ts";
 import type { SaveOptions } from "./stream-files.ts";
@@ -29,6 +29,8 @@ interface Scheduling extends Lab {
   readonly reader: Reader;
 }
 
+const PROGRESS_MS = 1_000;
+
 /** Runs the inputs and all appended tasks as one job. @returns False if the reader has cancelled it. */
 export async function runScheduled(given: Context, parts: Scheduling, options: Options): Promise<boolean> {
   const { conun, names, validator, program, measured, imports = [], inputs, reader } = parts;
@@ -36,16 +38,17 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const unwanted = AbortSignal.any([reader.gone, invalid.signal]);
   const context = { ...given, signal: AbortSignal.any([given.signal, unwanted]) };
   const { allowSecret, append, saveFiles, timeout } = options;
-  // With requested checks, no result comes before the job's end, so neither further tasks nor bundles could wait for one.
-  const awaitsChecks = Boolean(options.check || options.confidence);
-  const appends = (append !== undefined && !awaitsChecks && timeout === undefined) || undefined;
-  const sharesProcess = options.ownProcess === true && !program.traits.isDeterministic;
-  const calls = sharesProcess && !awaitsChecks ? await callsToBundle(inputs, program.name, options) : undefined;
+  const hasConfidence = confidenceIn(parts, options) !== undefined;
+  // With only a share of checks, most results come at the job's end, so further tasks could not wait for one.
+  const appends = (append !== undefined && (hasConfidence || !options.check) && timeout === undefined) || undefined;
+  // The calls of an executor share their process, so a second run may rightly give another result. It is made only on demand.
+  const isUnchecked = options.ownProcess === true && !program.traits.isDeterministic && !hasConfidence;
+  // A bundle ends after some time, so two runs of it cannot be compared.
+  const calls = isUnchecked && !options.check ? await callsToBundle(inputs, program.name, options) : undefined;
   const announced = Promise.withResolvers<void>();
   const deliver: Deliver = (result, stdout) => tellResult(context, result, saveFiles, stdout);
   const chosen = { name: defaultJobName(program, {}), ...scheduledOptions({ options }), measured, allowSecret };
-  // The calls of an executor share their process, so a second run may rightly give another result.
-  const isChecked = options.check !== 0 && !sharesProcess;
+  const isChecked = options.check !== 0 && !isUnchecked;
   const seeded = { ...chosen, seed: chooseSeed(conun.address, chosen), signal: given.signal };
   const access = { client: conun.client, validator };
   const { id } =
@@ -63,7 +66,7 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
       onWarning: warnOnce(context),
       signal: AbortSignal.any([given.signal, limit.signal]),
     },
-    check: { share: options.check, wait: true },
+    check: { share: options.check, wait: true, onComputed: progressOfChecks(context) },
     // The reader needs the job's id before the first result.
     onResult: (result) => announced.promise.then(() => bundler?.receive(result) ?? deliver(result)),
   });
@@ -107,6 +110,16 @@ export async function runScheduled(given: Context, parts: Scheduling, options: O
   const isComplete = !reader.gone.aborted;
   await tellEnd(context, job.micros, isComplete, job.checks);
   return isComplete;
+}
+
+/** Results that wait for their checks would otherwise look like a job that stands still. */
+function progressOfChecks(context: Context): (count: number) => void {
+  let toldAt = performance.now();
+  return (count) => {
+    if (performance.now() - toldAt < PROGRESS_MS) return;
+    toldAt = performance.now();
+    void tell(context, { event: "progress", text: `${count} computed; results wait for their checks` });
+  };
 }
 
 /** The last events of a scheduler's job. */

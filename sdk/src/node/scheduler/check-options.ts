@@ -16,6 +16,8 @@ export interface CheckTally {
   readonly micros: number;
   /** The tasks whose results are still in doubt, whether they were handed out or not. */
   readonly suspects: readonly number[];
+  /** Set if an earlier reader has made the job's checks. */
+  readonly hasPassedEarlier?: boolean | undefined;
 }
 
 export const NO_CHECKS: CheckTally = { checked: 0, corrected: 0, micros: 0, suspects: [] };
@@ -28,6 +30,8 @@ export interface Checking extends Comparison, Pick<CheckOptions, "confidence" | 
    * own. The reading fails if a machine turns out faulty whose other results were handed out.
    */
   readonly mustConfirm?: ((number: number) => boolean) | undefined;
+  /** Hears how many tasks have ended, if their results wait for checks. */
+  readonly onComputed?: ((count: number) => void) | undefined;
   /** Is called when the reading has ended, in whatever way. */
   readonly onTally?: ((tally: CheckTally) => void) | undefined;
 }

@@ -3,15 +3,13 @@ import { failure } from "../../errors/failure.ts";
 import type { PoolVerdict } from "../../requester/verify/options.ts";
 import type { CheckTally } from "./check-options.ts";
 
-interface Findings extends Pick<CheckTally, "checked" | "corrected"> {
+interface Findings extends Pick<CheckTally, "checked" | "corrected" | "hasPassedEarlier"> {
   /** The requested checks that were not made. */
   readonly missed: number;
   readonly faulty: readonly string[];
   readonly failures: readonly unknown[];
   readonly isRequested: boolean;
   readonly isUnreproducible: boolean;
-  /** Whether another reader has made the job's checks. */
-  readonly hasPassedEarlier: boolean;
 }
 
 export const UNREPRODUCIBLE = "The program's results change from run to run, so they cannot be checked.";

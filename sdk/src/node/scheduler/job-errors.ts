@@ -2,12 +2,12 @@
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { LAB_OUTAGE_SECONDS } from "../../outages/limit.ts";
+import { operations } from "../../outages/operation.ts";
 import { isOutage } from "../../outages/retry.ts";
 import type { JobOutcome } from "../../scheduler/job-session.ts";
 import type { RefusalCode } from "../../scheduler/messages.ts";
 import { MAX_DETAIL } from "../../scheduler/obstacles.ts";
 import { shortLine } from "../../short-text.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { LinkEvents } from "./link.ts";
 
 const HINTS: Partial<Record<RefusalCode, string>> = {
@@ -25,6 +25,10 @@ export function failureOf(outcome: JobOutcome): ConunError | undefined {
     return failure(outcome.code, shortLine(outcome.refusal, MAX_DETAIL), hint === undefined ? {} : { hint });
   }
   if (!outcome.isCancelled) return undefined;
+  if (outcome.isRevoked) {
+    const message = "The job was cancelled, because its user's invitation was revoked or has expired.";
+    return failure("NO_MATCH", message, { hint: "Ask the lab's administrator." });
+  }
   const by = outcome.isByAdministrator ? " by the network's administrator" : "";
   return failure("NO_MATCH", `The job was cancelled${by} before all its tasks had a result.`, {
     hint: "If they are still wanted, repeat the command. With the same --out, it computes only the missing results.",
@@ -33,14 +37,18 @@ export function failureOf(outcome: JobOutcome): ConunError | undefined {
 
 /** Events that report a failure at a refusal, and after an outage that has lasted too long. */
 export function failOnLostLink(onFailure: (error: Error) => void): LinkEvents {
-  let downSince: number | undefined;
+  const outages = operations.log?.(LAB_OUTAGE_SECONDS);
+  let down: { readonly since: number; readonly error: Error } | undefined;
   return {
     onOpen() {
-      downSince = undefined;
+      if (down !== undefined) outages?.end(down.error);
+      down = undefined;
     },
     onError(error) {
-      downSince ??= steadyNow();
-      if (!isOutage(error) || steadyNow() - downSince > 1000 * LAB_OUTAGE_SECONDS) onFailure(error);
+      const now = performance.now();
+      down ??= { since: now, error };
+      if (!isOutage(error) || now - down.since > 1000 * LAB_OUTAGE_SECONDS) return onFailure(error);
+      outages?.announce(outages.noteFailure(error, now), LAB_OUTAGE_SECONDS);
     },
   };
 }

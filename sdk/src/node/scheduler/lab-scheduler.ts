@@ -12,7 +12,8 @@ import type { ScheduledStart, StreamListeners } from "../../requester/streams/ty
 import { defaultJobName } from "../../requester/submit/job-name.ts";
 import { requireImagePrivacy } from "../../requester/submit/privacy.ts";
 import { requireComparison } from "../../requester/verify/comparison.ts";
-import { isSchedulable, schedulerOf } from "../../scheduler/eligibility.ts";
+import { requireConfidence } from "../../requester/verify/confidence.ts";
+import { isSchedulable, schedulerFor, schedulerOf } from "../../scheduler/eligibility.ts";
 import { findScheduledJob } from "../../scheduler/job-list.ts";
 import type { JobSeed } from "../../storage/publish/seeds.ts";
 import { requireFittingMachine } from "./fitting-machine.ts";
@@ -35,6 +36,7 @@ export function completed({ program, options }: Work, requester?: Address): Work
   const seed = chooseSeed(requester, options);
   requireSeed(seed);
   requireComparison(options);
+  requireConfidence(options.confidence);
   requireImagePrivacy(program, options);
   return { program, options: { ...options, seed, name: options.name ?? defaultJobName(program, options) } };
 }
@@ -75,7 +77,10 @@ export class LabScheduler {
     if (!all.every(mayBeScheduled)) return undefined;
     const directory = await directoryIfInvited(this.#client, signal);
     const validator = directory?.scheduler;
-    if (validator === undefined || all.some(({ options }) => schedulerOf(directory, options.pool) === undefined))
+    if (
+      validator === undefined ||
+      all.some(({ program, options }) => !schedulerFor(directory, program.traits, options))
+    )
       return undefined;
     return { client: this.#client, validator, closed: this.#closed };
   }
@@ -119,10 +124,10 @@ export class LabScheduler {
   async estimate(work: Work, estimate: (options: Work["options"]) => Promise<Estimate>): Promise<Estimate> {
     const { program, options } = work;
     if ((await this.accessFor([work], options.signal)) === undefined) return estimate(options);
-    // The market would refuse a budget that does not cover a batch at its limits.
+    // The market would refuse a budget that does not cover a batch at its limits, and a confidence without proofs.
     if (!program.traits.isDeterministic)
-      return scheduledEstimate(await estimate({ ...options, budget: undefined }), work);
-    const ofMarket = await estimate(options);
+      return scheduledEstimate(await estimate({ ...options, budget: undefined, confidence: undefined }), work);
+    const ofMarket = await estimate(options.private ? { ...options, confidence: undefined } : options);
     return isSchedulable(program.traits, { measured: ofMarket.measured })
       ? scheduledEstimate(ofMarket, work)
       : ofMarket;

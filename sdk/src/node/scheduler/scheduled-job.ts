@@ -344,8 +344,8 @@ export class ScheduledJob {
     const { client } = this.#parts;
     const number = this.#numbers.get(index) ?? -1;
     const own = this.#own.get(number);
-    if (own === undefined) {
-      if (this.#numbers.has(index)) await explainObstacle(client, this.#parts, obstacle, detail);
+    if (own === undefined || obstacle === "room") {
+      if (this.#numbers.has(index) || obstacle === "room") await explainObstacle(client, this.#parts, obstacle, detail);
     } else if (obstacle === "machine" && detail !== undefined) {
       this.#refuse(number, failure("POOL_UNFIT", `No machine accepts the task (${shortLine(detail, MAX_DETAIL)}).`));
     } else await explainObstacle(client, own, obstacle, detail).catch((error: unknown) => this.#refuse(number, error));

@@ -170,7 +170,7 @@ export class ScheduledStep {
     const tasks: number[] = [];
     const { first, all } = await peek(done.size === 0 ? this.#inputs() : this.#inputsWithout(done, tasks));
     if (done.size === 0) this.#work = await afterTrial(access.client, this.#work, first);
-    const work = { program, options: { ...this.#work.options, budget } };
+    const work = { program, options: { ...this.#work.options, budget }, isChecked: options.check?.share !== 0 };
     const { summary: job, ...submitted } = await submitJob(access, work, all, attemptId(key, earlier.length, stamp));
     this.#attempts = [...earlier, job];
     this.#work = submitted;

@@ -97,7 +97,8 @@ export class SpotChecks implements AsyncDisposable {
     const { checked, corrected } = this.#counts;
     const doubted = [...this.#handedOut, ...this.#withheld].filter(([machine]) => this.#isDisputed(machine));
     const suspects = [...this.#redoing, ...doubted.flatMap(([, tasks]) => tasks.map(({ number }) => number))];
-    return { checked, corrected, micros: this.#referee.micros, suspects };
+    const earlier = this.#conclusion === "passed" && { hasPassedEarlier: true };
+    return { checked, corrected, micros: this.#referee.micros, suspects, ...earlier };
   }
 
   /** Takes up what the server knows, which other readers may have found. */
@@ -117,6 +118,7 @@ export class SpotChecks implements AsyncDisposable {
   /** Takes the first result of a task, or undefined if nobody wants it. */
   async receive(index: number, arrival: Arrival | undefined): Promise<void> {
     this.#arrived++;
+    if (this.#waits) this.#options.onComputed?.(this.#arrived);
     if (arrival === undefined || hasFailed(arrival[1])) this.#referee.job?.withdrawBeside(index);
     if (arrival !== undefined) await this.#take(...arrival);
     const { confidence } = this.#options;
@@ -259,6 +261,7 @@ export class SpotChecks implements AsyncDisposable {
   #miss({ number, received }: Run): void {
     // The machine that has redone a task may be the only one that is left.
     if (this.#faulty.has(received.machine) || received.isCorrected) return;
+    this.#passed.delete(received.machine);
     if (this.#isRequested) this.#counts.missed++;
     else if (this.#options.mustConfirm?.(number))
       warn(this.#parts.options, `Task ${number} was not checked. ${NO_REPETITION}`);

@@ -11,7 +11,7 @@ import { findScheduledJob, type JobSummary } from "../../scheduler/job-list.ts";
 import { newJobId } from "../../scheduler/job-session.ts";
 import type { SchedulerAccess, Submitted } from "./job-handle.ts";
 import { ResultFeed } from "./result-feed.ts";
-import { ScheduledJob } from "./scheduled-job.ts";
+import { ScheduledJob, type ScheduledJobParts } from "./scheduled-job.ts";
 import type { Work } from "./task-terms.ts";
 
 /** How long the connection that has submitted a job waits for a reader. It keeps the process alive meanwhile. */
@@ -50,7 +50,7 @@ export async function findOwnJob(
 /** Returns once the server has all tasks of a job, which then goes on by itself. A failure before that cancels it. */
 export async function submitJob(
   { client, validator, closed }: SchedulerAccess,
-  { program, options }: Work,
+  { program, options, isChecked }: Work & Pick<ScheduledJobParts, "isChecked">,
   inputs: TaskInputs,
   id: JobId = newJobId(),
 ): Promise<Submitted & { readonly summary: JobSummary }> {
@@ -58,7 +58,7 @@ export async function submitJob(
   let job!: ScheduledJob;
   const feed = new ResultFeed((reader, signal) => {
     const parts = { client, validator, program, options: { ...options, signal }, ...reader };
-    job = new ScheduledJob({ ...parts, id, isDetachable: true });
+    job = new ScheduledJob({ ...parts, id, isDetachable: true, isChecked: isChecked !== false });
     return job.done;
   });
   const signal = AbortSignal.any([closed, ...(options.signal ? [options.signal] : [])]);

@@ -74,7 +74,8 @@ function withoutProofs(excludes: "container" | "private"): Rule[] {
     {
       options: ["confidence"],
       excludes,
-      message: `does not apply to ${excludes} jobs, whose spot checks cover a share of each member's results`,
+      subject: "A confidence",
+      message: `does not apply to ${excludes} jobs on the market, whose spot checks cover a share of each member's results`,
       hint: "Omit it. `--check 1` has every result checked.",
     },
   ];

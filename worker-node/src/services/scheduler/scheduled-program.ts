@@ -31,6 +31,7 @@ import type { StoredCheckpoint } from "../checkpoints/stored-checkpoint.ts";
 import type { LabShared } from "../directory-watch.ts";
 import type { RunLog } from "../logs/run-log.ts";
 import { logging, type TaskLogs } from "../logs/task-logs.ts";
+import { untilStored } from "../output-waiting.ts";
 import { sandboxed, UNLIMITED_STEPS } from "./sandboxed-run.ts";
 import { SEGMENT_STEPS, SegmentedRun } from "./segmented-run.ts";
 import { snapshotFolderIn } from "./snapshot-file.ts";
@@ -64,6 +65,8 @@ export interface RunState {
   /** In milliseconds of this machine's working time. */
   startedAt?: number;
   checkpoint?: StoredCheckpoint;
+  /** Whether it has ended, and storage has no room for its output. */
+  lacksRoom?: boolean;
 }
 
 interface Described {
@@ -229,9 +232,11 @@ export class ScheduledProgram implements Disposable {
   }
 
   async #compute(task: MachineTask, input: ReceivedInput, prepared: Prepared, state: RunState): Promise<Ran> {
-    const { checkpoints, client, computer, ownGate, taskLogs } = this.#parts;
+    const { checkpoints, client, computer, directory, ownGate, taskLogs } = this.#parts;
     const { validator, url, storage, payloads } = this.#lab;
-    const { job, index, isRepeated } = task;
+    const { job, index } = task;
+    // A dishonest machine could leave a false checkpoint, and then confirm the result that follows from it.
+    const isRepeated = task.isRepeated && directory.isTrusted;
     const { terms, program, executable } = prepared;
     const { requester, sandbox, secret } = terms;
     const limits = limitsOf(task, terms);
@@ -251,12 +256,11 @@ export class ScheduledProgram implements Disposable {
       logs.run = taskLogs.beginScheduled(scheduledLogsOf(validator, job), index, payloads.cipher);
       return logs.run;
     });
+    const owner = { jobId: job.name as Hex, hint: "", storage, requester };
+    const keys = secret === undefined ? {} : { keyOf: storageKeys(secret) };
     const storeFiles: Task["storeFiles"] = (paths, options) =>
-      uploadOutputs(
-        client,
-        { jobId: job.name as Hex, hint: "", storage, until: keptUntil(), requester },
-        paths,
-        secret === undefined ? options : { ...options, keyOf: storageKeys(secret) },
+      this.#stored(task, state, () =>
+        uploadOutputs(client, { ...owner, until: keptUntil() }, paths, { ...options, ...keys }),
       );
     // Users choose the names of their jobs, so a name alone could lead to another user's checkpoint.
     const jobId = `0x${digestOf(`${job.user}\n${job.name}`)}`;
@@ -275,11 +279,23 @@ export class ScheduledProgram implements Disposable {
     return { outcome, micros, warnings: logs.run?.warnings, log, resumed: segmented?.isResumed || undefined };
   }
 
+  /** An output waits for room within its task's time limit, after which the server would withdraw the task. */
+  #stored<T>({ job, seconds }: MachineTask, state: RunState, upload: () => Promise<T>): Promise<T> {
+    const { log, ownGate } = this.#parts;
+    return untilStored(upload, {
+      ...{ job: job.name, log, signal: state.signal },
+      mayWait: () => ownGate.workingMs() - (state.startedAt ?? 0) < 1000 * seconds,
+      onAttempt: (lacksRoom) => void Object.assign(state, { lacksRoom }),
+    });
+  }
+
   async #report(task: ReceivedTask, { outcome, micros, log, ...notes }: Ran, state: RunState): Promise<Outcome> {
     const { kind, code } = outcome;
     const head = { type: "result", kind, code, steps: Number(outcome.steps), logBytes: log?.length, ...notes } as const;
     const bytes = log?.length ? concat([outcome.output, log]) : outcome.output;
-    const output = await this.#lab.payloads.encode(head, bytes, state.signal, task.encryptedFor);
+    const output = await this.#stored(task, state, () =>
+      this.#lab.payloads.encode(head, bytes, state.signal, task.encryptedFor),
+    );
     const isFailure = (kind !== "halted" || code !== 0) && !hasStoredOutput(outcome);
     // A failed task keeps its checkpoint for a retry.
     const onStored = isFailure ? undefined : () => void state.checkpoint?.free();

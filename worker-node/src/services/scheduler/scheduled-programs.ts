@@ -37,8 +37,9 @@ function undefinedIfLost(error: unknown): undefined {
 /** The server and this machine's log get the reason, and an error's message may quote a private program. */
 function reasonOf(cause: unknown, { isPrivate }: MachineJob): string {
   const { code, message } = describeError(cause);
-  if (!isPrivate || code === "JOB_PRIVATE") return message;
-  return `The job is private, so only the kind of the reason is given: ${cause instanceof MaterialError ? cause.refusal.reason : code}.`;
+  const kind = cause instanceof MaterialError ? cause.refusal.reason : undefined;
+  if (!isPrivate || code === "JOB_PRIVATE") return kind === undefined ? message : `${kind}: ${message}`;
+  return `The job is private, so only the kind of the reason is given: ${kind ?? code}.`;
 }
 
 /** Gives each task to its program. The tasks of one user that have the same description share one, in any job. */

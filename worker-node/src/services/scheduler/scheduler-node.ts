@@ -135,11 +135,12 @@ export class SchedulerNode implements Service {
     const state: RunState = { signal: stopped.signal };
     void this.#programs.run(this.#validator, task, state).then(done);
     const progress: TaskRun["progress"] = () => {
-      const { startedAt, checkpoint } = state;
+      const { startedAt, checkpoint, lacksRoom } = state;
       if (startedAt === undefined) return undefined;
       return {
         micros: Math.round(1000 * (this.#parts.ownGate.workingMs() - startedAt)),
-        savedSeconds: checkpoint?.savedSeconds,
+        savedSeconds: this.#parts.directory.isTrusted ? checkpoint?.savedSeconds : undefined,
+        lacksRoom,
       };
     };
     return { stop: () => stopped.abort(), progress };

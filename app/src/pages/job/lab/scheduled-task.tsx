@@ -5,9 +5,11 @@ import type { ScheduledReport } from "../../../core/scheduled-job.ts";
 import { useQuery } from "../../../data/query.ts";
 import { Logs } from "../../../features/status/logs.tsx";
 import { Answer } from "../../../parts/answer.tsx";
+import { downloadWords } from "../../../text/download.ts";
 import { labJobWords as t } from "../../../text/lab-job.ts";
 import { logWords } from "../../../text/logs.ts";
 import { Large } from "../large.tsx";
+import { Command } from "./summary.tsx";
 import { RunFrame } from "./task.tsx";
 
 function Result({ job, task }: { readonly job: JobSummary; readonly task: number }): JSX.Element {
@@ -17,7 +19,16 @@ function Result({ job, task }: { readonly job: JobSummary; readonly task: number
   });
   return (
     <Answer of={result} lines={8}>
-      {(output) => (output === null ? <p class="note">{t.notKept}</p> : <Large output={output} />)}
+      {(output) =>
+        output === null ? (
+          <p class="note">{t.notKept}</p>
+        ) : (
+          <>
+            <Large output={output} />
+            {output.isStored ? <p>{downloadWords.stored(job.name)}</p> : null}
+          </>
+        )
+      }
     </Answer>
   );
 }
@@ -36,7 +47,10 @@ export function ScheduledTask({ report: { scheduled: job, runs, total }, task, o
   const showsResult = run !== undefined && mayManageJob(job) && !job.isBundled && !job.isMixed;
   return (
     <RunFrame {...{ task, total, open, close, run }} isNamed={false}>
-      {showsResult ? <Result job={job} task={task} /> : null}
+      {showsResult && !job.awaitsChecks ? <Result job={job} task={task} /> : null}
+      {showsResult && job.awaitsChecks ? (
+        <Command text={t.unchecked} command={`conun job get ${job.name.slice(0, 10)}`} />
+      ) : null}
       <h3>{logWords.logs}</h3>
       <Logs id={job.name} task={task} />
     </RunFrame>

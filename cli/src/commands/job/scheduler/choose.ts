@@ -1,8 +1,9 @@
 /** Decides whether a lab's scheduler runs a command's job. */
 import type { MapOptions } from "@conun/sdk";
 import { directoryIfInvited } from "@conun/sdk/internal/pools";
+import { DEFAULT_CONFIDENCE } from "@conun/sdk/internal/scheduler";
 import { Names } from "@conun/sdk/internal/status";
-import { honours, isSchedulable, runTrial, schedulerOf } from "@conun/sdk/internal/streams";
+import { honours, isSchedulable, runTrial, schedulerFor } from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import type { AppendOptions } from "../append.ts";
@@ -23,6 +24,11 @@ export function scheduledOptions({ options, reused }: Pick<Order, "options" | "r
   return { ...estimateOptions(options), tolerance, compareIgnore, ...trial };
 }
 
+/** The confidence that a job's results are checked for, if any. */
+export function confidenceIn({ names }: Pick<Lab, "names">, { check, confidence }: AppendOptions): number | undefined {
+  return confidence ?? (names.directory?.trusted === true || check === 0 ? undefined : DEFAULT_CONFIDENCE);
+}
+
 /**
  * @returns The lab whose scheduler runs the job; undefined if the job goes to the market.
  * @throws If the trial of a WebAssembly program refuses the job.
@@ -35,7 +41,7 @@ export async function labFor(context: Context, conun: Conun, order: Order): Prom
   if (!honours(program.traits, chosen)) return undefined;
   // Without the directory, the job must not go to the market, where every member of a lab could read it.
   const names = new Names(await directoryIfInvited(conun.client, context.signal));
-  const validator = schedulerOf(names.directory, chosen.pool);
+  const validator = schedulerFor(names.directory, program.traits, chosen);
   if (validator === undefined) return undefined;
   if (key !== undefined && options.append !== undefined) return undefined;
   // A key that an earlier job has on the market stays there.

@@ -1,7 +1,7 @@
 /** Writes the results of a scheduler's job into a folder. Each is final as it arrives, unless a spot check doubts it. */
 import { withHint } from "@conun/cli-kit/internal";
 import { hasCode, sum, weiOfThreadMicros } from "@conun/sdk/internal";
-import { NO_CHECKS } from "@conun/sdk/internal/streams";
+import { type CheckTally, NO_CHECKS } from "@conun/sdk/internal/streams";
 import { splitOutput } from "@conun/vm/internal/pack";
 import type { Context } from "../../../globals.ts";
 import { TRUSTED_MACHINES } from "../../../lab/summary.ts";
@@ -47,6 +47,12 @@ function inTurn(write: Follower["onResult"]): Follower["onResult"] {
   };
 }
 
+function evidenceOf({ isWatched, names }: ResultSource, checks: CheckTally): string {
+  if (checks.checked + checks.corrected > 0 || checks.hasPassedEarlier) return tallyText(checks);
+  if (names.directory?.trusted !== true) return "no result";
+  return isWatched ? "no result by this command; the lab's machines are trusted" : TRUSTED_MACHINES;
+}
+
 /** As `writeResults`. */
 export async function writeScheduled(
   given: Context,
@@ -88,7 +94,8 @@ export async function writeScheduled(
       costs.set(arrived.index, weiOfThreadMicros(arrived.micros));
       screen.show(result ?? arrived);
     };
-    const follower = { onStored: () => screen.draw(), onResult: inTurn(write), takesCorrections: true };
+    const progress = { onStored: () => screen.draw(), onComputed: screen.showComputed };
+    const follower = { ...progress, onResult: inTurn(write), takesCorrections: true };
     const ending = awaitEnd(given, source, { ...options, out }, follower);
     return await ending.finally(async () => {
       await dropSuspect(source);
@@ -117,9 +124,7 @@ export async function writeScheduled(
     ...{ ok: delivered.isOk && early === undefined, jobId: id, guarantee: guaranteeFor(job), ...delivered.value },
     ...{ spent, cost: spent, ...speed, final: windowEnd === null, windowEnd },
   };
-  const unchecked = job.isWatched ? "no result by this command; the lab's machines are trusted" : TRUSTED_MACHINES;
-  const evidence = checks.checked + checks.corrected === 0 ? unchecked : tallyText(checks);
-  const rows: Row[] = [...delivered.rows, ["checked", evidence], ["used", LAB_WORDS.amount(spent)]];
+  const rows: Row[] = [...delivered.rows, ["checked", evidenceOf(job, checks)], ["used", LAB_WORDS.amount(spent)]];
   const text = `${speedText(delivered.computed, speed, LAB_WORDS.worker)}\n${pairs(rows)}`;
   const failed = delivered.failed && withHint(delivered.failed, failureHint(id));
   return { value, text, rows, failure: (retryCause as Error | undefined) ?? early ?? delivered.missing ?? failed };

@@ -6,7 +6,7 @@ import type { Context } from "../../../globals.ts";
 import { scheduledPlan } from "../../../lab/plan.ts";
 import type { Lab } from "../last-lab.ts";
 import { estimateTold, withoutOutputs } from "../plan/budget.ts";
-import { labFor, type Order, scheduledOptions } from "./choose.ts";
+import { confidenceIn, labFor, type Order, scheduledOptions } from "./choose.ts";
 
 export function planText(lab: Lab, order: Order, readers: Estimate["readers"] = []): string {
   const { program, inputs, options } = order;
@@ -15,7 +15,7 @@ export function planText(lab: Lab, order: Order, readers: Estimate["readers"] = 
     tasks: inputs.count,
     budget: options.budget,
     share: options.check,
-    confidence: options.confidence,
+    confidence: confidenceIn(lab, options),
     readers,
   };
   return scheduledPlan({ ...terms, isDeterministic: program.traits.isDeterministic, ...plan }, lab.names);
@@ -32,8 +32,9 @@ export async function estimateScheduled(
   const { program, inputs } = order;
   const work = { program, options: { ...scheduledOptions(order), measured: lab.measured, signal: context.signal } };
   await requireFittingMachine(conun.client, work);
-  // The market would refuse a budget that does not cover a batch at its limits.
-  const asked = { ...work.options, ...(!lab.measured?.cut && { budget: undefined }), taskCount: inputs.count };
+  // The market would refuse a budget that does not cover a batch at its limits, and a confidence without proofs.
+  const refused = { confidence: undefined, ...(!lab.measured?.cut && { budget: undefined }) };
+  const asked = { ...work.options, ...refused, taskCount: inputs.count };
   const estimate = scheduledEstimate(await estimateTold(context, conun, program, inputs.read(), asked), work);
   return { estimate: withoutOutputs(estimate), text: planText(lab, order, estimate.readers) };
 }

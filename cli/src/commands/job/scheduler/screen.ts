@@ -16,6 +16,7 @@ export class ArrivalScreen implements Disposable {
   readonly #tasks: number;
   readonly #namedFailures: number;
   readonly #bar: ProgressBar;
+  #computed = 0;
   #failures = 0;
   #part = -1;
   #isOver = false;
@@ -30,6 +31,11 @@ export class ArrivalScreen implements Disposable {
   /** Shows a download in place of the job's progress. */
   readonly transferring = (text: string, share: number): void => this.#bar.tell(share, text, true);
 
+  readonly showComputed = (count: number): void => {
+    this.#computed = count;
+    this.draw();
+  };
+
   show(result: ScheduledResult): void {
     this.results++;
     if (outcome(result) !== "ok") this.#noteFailure(result);
@@ -43,10 +49,13 @@ export class ArrivalScreen implements Disposable {
 
   draw(): void {
     if (this.#isOver) return;
-    const share = this.results / this.#tasks;
+    const unchecked = Math.max(0, this.#computed - this.results);
+    const share = (this.results + unchecked) / this.#tasks;
     const part = Math.floor(share * LOGGED_PARTS);
     const failed = this.#failures === 0 ? "" : `, ${this.#failures} failed`;
-    this.#bar.tell(share, `${this.results}/${this.#tasks} results in${failed}`, part === this.#part);
+    const waiting = unchecked === 0 ? "" : `, ${unchecked} waiting for checks`;
+    const isRepeated = part === this.#part && this.results < this.#tasks;
+    this.#bar.tell(share, `${this.results}/${this.#tasks} results in${failed}${waiting}`, isRepeated);
     this.#part = part;
   }
 

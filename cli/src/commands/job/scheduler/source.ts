@@ -28,6 +28,8 @@ export interface Arrival extends ScheduledResult {
 export interface Follower {
   /** The server has all tasks. */
   readonly onStored?: () => void;
+  /** Hears how many tasks have ended, if their results wait for checks. */
+  readonly onComputed?: (count: number) => void;
   /** Whether it can replace a result. Otherwise it gets none before the checks of `--check` have ended. */
   readonly takesCorrections?: boolean;
   /** Calls may overlap. */
@@ -56,7 +58,8 @@ export const guaranteeFor = ({ isPrivate }: Pick<ResultSource, "isPrivate">): Gu
 export const trustText = (names: Names, isPrivate = false): string =>
   `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}${isPrivate ? "; private" : ""}`;
 
-export function tallyText({ checked, corrected }: CheckTally): string {
+export function tallyText({ checked, corrected, hasPassedEarlier }: CheckTally): string {
+  if (hasPassedEarlier && corrected === 0) return "passed, when the results were first read";
   if (corrected > 0) return `corrected; ${count(corrected, "result")} computed again`;
   return `${checked > 0 ? "passed" : "unchecked"}; ${count(checked, "result")} checked`;
 }
@@ -84,7 +87,7 @@ export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
     goesOn = !hasCode(error, "ARGUMENT_INVALID", "JOB_PRIVATE", "RESULTS_UNVERIFIED", ...ENDINGS);
     throw error;
   };
-  const follow: ResultSource["follow"] = async (context, { onStored, onResult, takesCorrections }) => {
+  const follow: ResultSource["follow"] = async (context, { onStored, onComputed, onResult, takesCorrections }) => {
     await using reader = await readerOf(context, job).catch(noteEnd);
     onStored?.();
     const onTally = (more: CheckTally): void => {
@@ -98,7 +101,9 @@ export function watched(job: FoundJob, flags: CheckFlags = {}): ResultSource {
       wait: !takesCorrections || undefined,
       onTally,
     };
-    await watchWithRetries(context, { ...job, client: reader.client }, check, onResult).catch(noteEnd);
+    await watchWithRetries(context, { ...job, client: reader.client }, { ...check, onComputed }, onResult).catch(
+      noteEnd,
+    );
   };
   return { id, tasks, names, isPrivate, isWatched: true, follow, goesOn: () => goesOn, checks: () => tally };
 }
@@ -108,6 +113,7 @@ const added = (a: CheckTally, b: CheckTally): CheckTally => ({
   corrected: a.corrected + b.corrected,
   micros: a.micros + b.micros,
   suspects: [...a.suspects, ...b.suspects],
+  hasPassedEarlier: a.hasPassedEarlier ?? b.hasPassedEarlier,
 });
 
 /** A retry's result as one of the first job. */

@@ -110,7 +110,7 @@ function submission(
   const { inputs } = order;
   const options: JobOrder["options"] & WaitingOptions = order.options;
   let job: ScheduledJob | undefined;
-  const start = (context: Context, { onStored, onResult, takesCorrections }: Follower): ScheduledJob => {
+  const start = (context: Context, { onStored, onComputed, onResult, takesCorrections }: Follower): ScheduledJob => {
     const chosen = scheduledOptions({ ...order, options: { ...options, seed: order.seed?.value ?? 0n } });
     const name = options.name ?? defaultJobName(program, chosen, options.command);
     const own = {
@@ -129,7 +129,7 @@ function submission(
       readers: order.readers,
       isDetachable: true,
       isChecked: options.check !== 0,
-      check: { share: options.check, wait: !takesCorrections || undefined },
+      check: { share: options.check, wait: !takesCorrections || undefined, onComputed },
     });
     job.addAll(inputs.read(), inputs.count);
     job.end();

@@ -82,7 +82,9 @@ export class Session {
     const out = { ...this.#context.out, live: false, note };
     const context = { ...this.#context, out, yes: request.yes, signal: this.signal };
     const task = await this.#submit(context, request);
-    if (task === undefined) return this.#runOnMarket(context, request, send);
+    // There, each step is a job, whose default checks would double it.
+    const options = { ...request.options, check: request.options.check ?? 0 };
+    if (task === undefined) return this.#runOnMarket(context, { ...request, options }, send);
     send({ event: "posted", jobId: task.jobId, task: task.number });
     const result = { ...(await task.result), index: 0 };
     await untilFetched(context, () => survivingOutages(saveResult)(context, request.options.out, result));

@@ -1,7 +1,14 @@
 /** Makes the requests of a session the tasks of one job of a lab's scheduler: docs/design/scheduler.md. */
 import type { LoadedProgram } from "@conun/sdk";
-import { getDirectory } from "@conun/sdk/internal/pools";
-import { type AddedTask, fitProgram, isSchedulable, MixedJob, schedulerOf } from "@conun/sdk/internal/streams";
+import { type Directory, getDirectory } from "@conun/sdk/internal/pools";
+import {
+  type AddedTask,
+  fitProgram,
+  isSchedulable,
+  MixedJob,
+  schedulerFor,
+  schedulerOf,
+} from "@conun/sdk/internal/streams";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { toJson } from "../../../output/output.ts";
@@ -25,7 +32,7 @@ const MIB = 2 ** 20;
 
 export class Submitter implements AsyncDisposable {
   readonly #parts: SubmitterParts;
-  readonly #validators = new Kept<string | undefined>();
+  readonly #directories = new Kept<Directory | undefined>();
   readonly #fitted = new Kept<LoadedProgram>();
   #job: MixedJob | undefined;
 
@@ -37,14 +44,13 @@ export class Submitter implements AsyncDisposable {
   async submit(context: Context, { program: place, options: given }: MapArguments): Promise<AddedTask | undefined> {
     const { conun, stager, onFailure } = this.#parts;
     const { signal } = context;
-    const validator = await this.#validators.get(toJson([given.pool]), async () =>
-      schedulerOf(await getDirectory(conun.client, { signal }), given.pool),
-    );
-    if (validator === undefined || isForMarket(given)) return undefined;
+    const directory = await this.#directories.get("", () => getDirectory(conun.client, { signal }));
+    if (schedulerOf(directory, given.pool) === undefined || isForMarket(given)) return undefined;
     const options = await checkedOptions(context, place, given, { pool: true });
     const chosen = estimateOptions(options);
     const { traits } = await stager.load(context, place, options);
-    if (!isSchedulable(traits, chosen)) return undefined;
+    const validator = schedulerFor(directory, traits, chosen);
+    if (validator === undefined || !isSchedulable(traits, chosen)) return undefined;
     this.#job ??= new MixedJob({
       validator,
       name: "snakemake",
@@ -56,7 +62,7 @@ export class Submitter implements AsyncDisposable {
     const { allowSecret, check, compareIgnore, tolerance } = options;
     const own = { ...chosen, allowSecret, compareIgnore, tolerance, onWarning: warnOnce(context), signal };
     return stager.stage(context, place, { ...options, fit: this.#fit }, ({ program, inputs }) =>
-      job.add({ program, options: own }, inputs.read(), Boolean(check)),
+      job.add({ program, options: own }, inputs.read(), check === undefined ? !directory?.trusted : check > 0),
     );
   }
 
