@@ -1,5 +1,13 @@
-// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [untrusted] [round] [short] [uneven] [start] [killed] [shares]`.
-import { jobRows, killedRows, roundRows, shortRows, unevenRows, untrustedRows } from "./lab/job-time.ts";
+// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [untrusted] [round] [untrusted-round] [short] [uneven] [start] [killed] [shares]`.
+import {
+  jobRows,
+  killedRows,
+  roundRows,
+  shortRows,
+  unevenRows,
+  untrustedRoundRows,
+  untrustedRows,
+} from "./lab/job-time.ts";
 import { sharingRows } from "./lab/sharing.ts";
 import { taskStartRows } from "./lab/task-start.ts";
 import { runParts } from "./lib/parts.ts";
@@ -9,6 +17,7 @@ const PARTS = {
   job: jobRows,
   untrusted: untrustedRows,
   round: roundRows,
+  "untrusted-round": untrustedRoundRows,
   short: shortRows,
   uneven: unevenRows,
   start: taskStartRows,

@@ -14,7 +14,11 @@ interface Shape {
   readonly name: string;
   readonly tasks: number;
   readonly seconds: number;
-  readonly goal: number;
+  readonly goal: number | null;
+  /** Whether the lab was started with `--trusted`, as it is by default here. */
+  readonly isTrusted?: boolean;
+  /** Of each machine, on both sides. */
+  readonly threads?: number;
   /** Whether a worker is killed. */
   readonly kills?: boolean;
   /** In place of `seconds`, if the machines differ. */
@@ -23,6 +27,15 @@ interface Shape {
 
 const LONG: Shape = { name: "over_hyperqueue", tasks: CASE.tasks, seconds: CASE.seconds, goal: 1.05 };
 const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.05 };
+const UNTRUSTED: Shape = { ...LONG, name: "over_hyperqueue_untrusted", goal: null, isTrusted: false };
+/** Every task is checked, so the lab needs twice its threads. */
+const UNTRUSTED_ROUND: Shape = {
+  ...ROUND,
+  name: "untrusted_round_over_hyperqueue",
+  goal: 1.2,
+  isTrusted: false,
+  threads: 8,
+};
 const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 1.1 };
 const UNEVEN: Shape = {
   name: "uneven_over_hyperqueue",
@@ -43,9 +56,16 @@ const scriptOf = ({ seconds, secondsByWorker }: Shape, own: string): string =>
   `sleep ${secondsByWorker ? own : seconds}; cat`;
 
 async function onHyperQueue(python: string, shape: Shape, signal: AbortSignal): Promise<number> {
-  const { tasks, kills, secondsByWorker } = shape;
+  const { tasks, threads = CASE.threads, kills, secondsByWorker } = shape;
   const script = scriptOf(shape, "$TASK_SECONDS");
-  const settings = JSON.stringify({ ...CASE, tasks, script, secondsByWorker, kill: kills ? KILL_SECONDS : null });
+  const settings = JSON.stringify({
+    ...CASE,
+    tasks,
+    threads,
+    script,
+    secondsByWorker,
+    kill: kills ? KILL_SECONDS : null,
+  });
   const command = [python, at("bench", "lab", "hq_cluster.py"), settings];
   const { stdout } = await promisify(execFile)("unshare", [...ISOLATED, ...command], { signal });
   return Number(stdout.trimEnd().split("\n").at(-1));
@@ -87,34 +107,21 @@ async function inLab(
 
 const listed = (times: readonly number[]): string => `${times.map((one) => one.toFixed(1)).join(", ")} s`;
 
-/** The parts with and without `--trusted` share HyperQueue's runs. */
-const peerTimes = new Map<Shape, number[]>();
-
-/** @param settings For each row, whether its lab is trusted. */
-async function compare(context: BenchContext, shape: Shape, settings: readonly boolean[]): Promise<Row[]> {
+async function compare(context: BenchContext, shape: Shape): Promise<Row[]> {
   const { signal } = context;
   const python = await nativePython(signal);
   const runs = shape.kills ? 1 : RUNS;
-  const peer = peerTimes.get(shape) ?? [];
-  peerTimes.set(shape, peer);
+  const peer: number[] = [];
   while (peer.length < runs) peer.push(await onHyperQueue(python, shape, signal));
-  const rows: Row[] = [];
-  for (const isTrusted of settings) {
-    const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), { ...shape, isTrusted });
-    rows.push({
-      name: isTrusted ? shape.name : `${shape.name}_untrusted`,
-      goal: isTrusted ? shape.goal : null,
-      value: round(median(own) / median(peer)),
-      unit: "times",
-      note: `${listed(own)} against ${listed(peer)}`,
-    });
-  }
-  return rows;
+  const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), shape);
+  const note = `${listed(own)} against ${listed(peer)}`;
+  return [{ name: shape.name, goal: shape.goal, value: round(median(own) / median(peer)), unit: "times", note }];
 }
 
-export const jobRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [true]);
-export const untrustedRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [false]);
-export const unevenRows = (context: BenchContext): Promise<Row[]> => compare(context, UNEVEN, [true]);
-export const roundRows = (context: BenchContext): Promise<Row[]> => compare(context, ROUND, [true, false]);
-export const shortRows = (context: BenchContext): Promise<Row[]> => compare(context, SHORT, [true]);
-export const killedRows = (context: BenchContext): Promise<Row[]> => compare(context, KILLED, [true]);
+export const jobRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG);
+export const untrustedRows = (context: BenchContext): Promise<Row[]> => compare(context, UNTRUSTED);
+export const unevenRows = (context: BenchContext): Promise<Row[]> => compare(context, UNEVEN);
+export const roundRows = (context: BenchContext): Promise<Row[]> => compare(context, ROUND);
+export const untrustedRoundRows = (context: BenchContext): Promise<Row[]> => compare(context, UNTRUSTED_ROUND);
+export const shortRows = (context: BenchContext): Promise<Row[]> => compare(context, SHORT);
+export const killedRows = (context: BenchContext): Promise<Row[]> => compare(context, KILLED);

@@ -133,7 +133,7 @@ export const JOBS: Benchmarks = {
       "A lab with `--trusted`, one real validator and four workers of four threads, all on one machine, with Podman and crun as root. Tasks are containers that wait. A job is timed from the start of `conun job map` to its end, with the image on the workers. HyperQueue 0.27 runs the same shell commands beforehand, without containers or checks. A figure is the median of three runs, except those of the kill, the share and the log. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab. The job that arrives first gets the whole first round, which moves the share by 10 points. Afterwards each user has half.\n\nA job takes about a second to start. Short tasks are limited by the two cores, which all workers and the validator share, so their time and their CPU time vary by up to 60% between virtual machines of the same type. The three checks of the 160 tasks run in the background, where they slow down tasks that compute, but not these tasks, which wait.",
     labels: {
       round_over_hyperqueue: "16 tasks of 10 s: time, compared with HyperQueue",
-      round_over_hyperqueue_untrusted: "The same without `--trusted`",
+      untrusted_round_over_hyperqueue: "The same without `--trusted`, on 32 threads, with every task checked",
       short_over_hyperqueue: "400 tasks of 0.2 s: time, compared with HyperQueue",
       over_hyperqueue: "160 tasks of 20 s: time, compared with HyperQueue",
       over_hyperqueue_killed: "The same, with one worker killed in both",
