@@ -50,7 +50,7 @@ const usableMachines = ({ machines, now }: Cluster): Machine[] =>
   [...machines.values()].filter(({ peer, restsUntil }) => peer !== undefined && restsUntil <= now);
 
 /** Why a job's next task would not start even if the lab were idle. */
-export function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
+function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   const { next } = job;
   if (next === undefined) return undefined;
   if (!canAfford(job, next, 0)) return "quota";
