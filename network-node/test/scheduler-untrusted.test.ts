@@ -151,6 +151,7 @@ describe("a scheduler whose machines are not trusted", function () {
     await lab.addMachines(right);
     const ran = await run(3);
     expect([textsOf(ran), marksOf(ran), ran.verdicts]).to.deep.equal([rightOutputs(3), ["unchecked"], ["incomplete"]]);
+    expect(ran.job.checks.gap).to.equal("incomplete");
   });
 
   it("hands out only right results beside a dishonest machine", async function () {

@@ -470,7 +470,7 @@ describe("a lab's scheduler", () => {
       lab.run(1_000);
       lab.quota = { ...lab.quota, isRevoked: true };
       lab.run(2_000);
-      expect([job.outcome, runningOf(lab, job)]).to.deep.equal([{ isCancelled: true }, []]);
+      expect([job.outcome, runningOf(lab, job)]).to.deep.equal([{ isCancelled: true, isRevoked: true }, []]);
     });
 
     it("sends short tasks ahead, and takes them back from behind a long one", () => {

@@ -16,6 +16,8 @@ export interface CheckTally {
   readonly micros: number;
   /** The tasks whose results are still in doubt, whether they were handed out or not. */
   readonly suspects: readonly number[];
+  /** Set if the checks that have passed do not cover all results. */
+  readonly gap?: "incomplete" | "unreproducible" | undefined;
   /** Set if an earlier reader has made the job's checks. */
   readonly hasPassedEarlier?: boolean | undefined;
 }

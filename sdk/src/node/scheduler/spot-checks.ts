@@ -94,11 +94,12 @@ export class SpotChecks implements AsyncDisposable {
   }
 
   get tally(): CheckTally {
-    const { checked, corrected } = this.#counts;
+    const { checked, corrected, missed } = this.#counts;
     const doubted = [...this.#handedOut, ...this.#withheld].filter(([machine]) => this.#isDisputed(machine));
     const suspects = [...this.#redoing, ...doubted.flatMap(([, tasks]) => tasks.map(({ number }) => number))];
     const earlier = this.#conclusion === "passed" && { hasPassedEarlier: true };
-    return { checked, corrected, micros: this.#referee.micros, suspects, ...earlier };
+    const gap = this.#isUnreproducible ? "unreproducible" : missed > 0 ? "incomplete" : undefined;
+    return { checked, corrected, micros: this.#referee.micros, suspects, ...earlier, ...(gap && { gap }) };
   }
 
   /** Takes up what the server knows, which other readers may have found. */

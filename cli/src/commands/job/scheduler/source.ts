@@ -58,7 +58,8 @@ export const guaranteeFor = ({ isPrivate }: Pick<ResultSource, "isPrivate">): Gu
 export const trustText = (names: Names, isPrivate = false): string =>
   `trust in pool ${names.pool(names.directory?.pool?.id ?? 0)}${isPrivate ? "; private" : ""}`;
 
-export function tallyText({ checked, corrected, hasPassedEarlier }: CheckTally): string {
+export function tallyText({ checked, corrected, gap, hasPassedEarlier }: CheckTally): string {
+  if (gap !== undefined) return `${gap}; ${count(checked, "result")} checked`;
   if (hasPassedEarlier && corrected === 0) return "passed, when the results were first read";
   if (corrected > 0) return `corrected; ${count(corrected, "result")} computed again`;
   return `${checked > 0 ? "passed" : "unchecked"}; ${count(checked, "result")} checked`;
@@ -113,6 +114,7 @@ const added = (a: CheckTally, b: CheckTally): CheckTally => ({
   corrected: a.corrected + b.corrected,
   micros: a.micros + b.micros,
   suspects: [...a.suspects, ...b.suspects],
+  gap: a.gap ?? b.gap,
   hasPassedEarlier: a.hasPassedEarlier ?? b.hasPassedEarlier,
 });
 
