@@ -82,7 +82,7 @@ function mostUsage({ tasks, share, confidence, resources, budget }: ScheduledPla
 function sampleText({ tasks, share, confidence }: ScheduledPlan): string {
   if (share === 0) return "spot checks are off";
   if (confidence !== undefined)
-    return `another machine repeats up to ${checksFor(confidence)} tasks of each, for a confidence of ${confidence}; results wait for that`;
+    return `results wait until other machines have repeated enough tasks for a confidence of ${confidence}`;
   if (share !== undefined) return `another machine repeats at least ${count(Math.ceil(share * tasks), "task")}`;
   if (tasks < SAMPLE.tasks) return `a job of fewer than ${SAMPLE.tasks} tasks gets no spot checks`;
   return `another machine repeats up to ${count(Math.floor(tasks / SAMPLE.tasks), "task")}`;

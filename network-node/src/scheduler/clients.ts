@@ -12,7 +12,7 @@ import { cancel, close, finishClosing } from "./cancellation.ts";
 import { checkedJobOf, repetitionOf } from "./checks.ts";
 import type { Cluster, Job, Peer, Watcher } from "./cluster.ts";
 import { noteFetched } from "./kept-outputs.ts";
-import { isHopeless, type WaitReason, waitReasonOf } from "./placement.ts";
+import { cannotBePlaced, type WaitReason, waitReasonOf } from "./placement.ts";
 import type { JobRow, TaskSettings } from "./table.ts";
 
 type Message<Type> = Extract<ClientMessage, { type: Type }>;
@@ -69,7 +69,7 @@ export class Clients {
       finishClosing(cluster, job);
       const isAbandoned = cluster.now - (row.unwatchedSince ?? cluster.now) > ABANDONED_AFTER_MS;
       if (row.status === "open" && isAbandoned && job.next === undefined) close(cluster, job);
-      if (row.checks !== null) this.#dropHopeless(job);
+      if (row.checks !== null) this.#withdrawUnplaceable(job);
       if (row.checks !== null && isAbandoned) {
         cancel(cluster, job);
         noteFetched(cluster, job, row.results);
@@ -210,12 +210,12 @@ export class Clients {
     const refusal = this.#submit(job, message.index, ...(repetition ?? [LOST_TASK, NOTHING]));
     if (repetition === undefined && !hasEnded(job.row)) this.#withdraw(job, message.index);
     enforceBudget(cluster, job);
-    this.#dropHopeless(job);
+    this.#withdrawUnplaceable(job);
     return refusal;
   }
 
-  #dropHopeless(checks: Job): void {
-    while (checks.next && isHopeless(this.#cluster, checks)) this.#withdraw(checks, checks.next.index);
+  #withdrawUnplaceable(checks: Job): void {
+    while (checks.next && cannotBePlaced(this.#cluster, checks)) this.#withdraw(checks, checks.next.index);
   }
 
   #submit(job: Job, index: number, task: TaskSettings, input: Uint8Array): Refusal {

@@ -59,8 +59,8 @@ function obstacleOf(cluster: Cluster, job: Job): Obstacle | undefined {
   return hasMachine ? undefined : "machine";
 }
 
-/** Whether a job of checks gives its next task up. It waits only for a machine that may be about to connect again. */
-export function isHopeless(cluster: Cluster, job: Job): boolean {
+/** Whether the next task of a job of checks must be withdrawn. It waits only for a machine that may soon reconnect. */
+export function cannotBePlaced(cluster: Cluster, job: Job): boolean {
   const obstacle = obstacleOf(cluster, job);
   if (obstacle !== "machine") return obstacle !== undefined;
   const { loadedAt, machines, now } = cluster;
